@@ -72,7 +72,7 @@ const config: ViteUserConfig = {
     // Use all cores: Vitest's default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
     // Cache transformed modules on disk: for most test files, transforming takes longer than running them.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     coverage: {
       include: ['src/engine/**/*.ts'],
       reporter: ['text-summary', 'lcov'],

@@ -106,7 +106,9 @@ function fetchTheRestLater({ store }: App): void {
   const preload = () => fetchPanels(store.getState().language).catch(() => undefined);
   const acted = new Promise<void>((resolve) => {
     // The press may be on Reload. Work given to the old service worker then would hold up its successor for 30 s.
-    const onPress = (): void => void (newerBuild.getState().reload ?? resolve());
+    const onPress = (): void => {
+      if (!newerBuild.getState().reload) resolve();
+    };
     for (const type of ['pointerdown', 'keydown']) addEventListener(type, onPress);
   });
   void acted.then(preload).then(async () => {

@@ -5,12 +5,14 @@ type Property<Values extends [unknown, ...unknown[]]> = Parameters<typeof fc.pro
 /* oxlint-disable typescript/no-unnecessary-type-parameters -- `Values` links the generators to the predicate. */
 
 /** Asserts a property of generated values. An optional first argument sets the run count (default 100). */
-export function forAll<Values extends [unknown, ...unknown[]]>(...property: Property<Values>): void;
+export function forAll<Values extends [unknown, ...unknown[]]>(
+  ...property: Property<Values>
+): Promise<void>;
 export function forAll<Values extends [unknown, ...unknown[]]>(
   runs: number,
   ...property: Property<Values>
-): void;
-export function forAll(...args: unknown[]): void {
+): Promise<void>;
+export function forAll(...args: unknown[]): Promise<void> {
   const parameters = typeof args[0] === 'number' ? { numRuns: args.shift() as number } : {};
-  fc.assert(fc.property(...(args as Property<[unknown]>)), parameters);
+  return fc.assert(fc.property(...(args as Property<[unknown]>)), parameters);
 }

@@ -1,13 +1,11 @@
-import module from 'node:module';
+import { registerHooks } from 'node:module';
 import { defineConfig, devices } from '@playwright/test';
+import { resolve } from './e2e/raw-imports.mjs';
 import { CHROMIUM_ARGUMENTS, findChromium } from './find-browsers.mjs';
 import { sized } from './tiers.ts';
 
-// Hook in as Playwright does, so that ours runs first. Node 20 lacks `registerHooks`.
-const RAW_IMPORTS = new URL('e2e/raw-imports.mjs', import.meta.url).href;
-const { registerHooks } = module as { registerHooks?: (hooks: unknown) => void };
-if (registerHooks) registerHooks(await import(RAW_IMPORTS));
-else module.register(RAW_IMPORTS);
+// Hook in as Playwright does, so that ours runs first.
+registerHooks({ resolve });
 
 const PORT = Number(process.env['E2E_PORT'] ?? 4273);
 const executablePath = findChromium();

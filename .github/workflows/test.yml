@@ -57,32 +57,6 @@ jobs:
           if-no-files-found: ignore
           retention-days: 14
 
-  # The oldest Node that `engines` in package.json promises.
-  oldest-node:
-    runs-on: ubuntu-24.04
-    container:
-      image: node:20.19.0-bookworm
-      options: --init --shm-size 2g
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0
-          persist-credentials: false
-      - name: Give the checkout to the container's user, as Git requires
-        run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
-      - run: npm ci --no-audit --no-fund
-      - run: npm test
-      - name: Keep the traces of failed browser tests
-        if: failure()
-        uses: actions/upload-artifact@v7
-        with:
-          name: traces-oldest-node
-          path: node_modules/.cache/cap-local/e2e
-          include-hidden-files: true
-          if-no-files-found: ignore
-          retention-days: 14
-
   # The README's two commands, on the systems where nothing is installed for them.
   readme:
     strategy:

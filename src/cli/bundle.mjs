@@ -14,7 +14,7 @@ export async function bundle(root, entries, folder, output = { codeSplitting: fa
       ssr: true,
       outDir: folder,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       rolldownOptions: {
         input: Object.fromEntries(input),

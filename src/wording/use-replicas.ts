@@ -40,7 +40,7 @@ export function useReplicas(app: App): readonly ReplicaFrame[] {
       unsubscribeStore();
     };
     // `shown` is not a dependency: it only initialises `latest`, and the subscription lasts as long as the app.
-    // oxlint-disable-next-line react/exhaustive-deps
+    // oxlint-disable-next-line react/exhaustive-deps, react/exhaustive-effect-dependencies
   }, [app]);
   return shown;
 }

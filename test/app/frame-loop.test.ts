@@ -16,7 +16,11 @@ function paused(options: AppHarnessOptions = {}): AppHarness {
 
 test('a paused app stops its frames and its messages, after it has prefetched and saved', () => {
   let posts = 0;
-  const harness = paused({ onPost: () => void posts++ });
+  const harness = paused({
+    onPost: () => {
+      posts++;
+    },
+  });
   expect(harness.state().otherMode?.metrics.time).toBe(harness.state().playhead);
   expect(harness.address.fragment).toBe(harness.app.actions.link({}).fragment);
   posts = 0;

@@ -332,7 +332,7 @@ test('one’s own run changes only by one’s own action, a reload shows what wa
   const drawn = [changes, visits, moves, moves].map((some) => fc.constantFrom(...some));
   const journeys = fc.commands(drawn, { maxCommands: 24, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(journeys, async (commands) => {
+    fc.property(journeys, async (commands) => {
       const model = await startJourney();
       try {
         await fc.asyncModelRun(() => ({ model, real: null }), commands);
@@ -659,7 +659,7 @@ test('a run that the user changed can still be opened, unless the page said that
     fc.constantFrom(...some),
   );
   const journeys = fc.commands(drawn, { maxCommands: 16, size: 'max' });
-  await fc.assert(fc.asyncProperty(journeys, travel), { numRuns: sized(6, 150) });
+  await fc.assert(fc.property(journeys, travel), { numRuns: sized(6, 150) });
 });
 
 test.each([

@@ -26,7 +26,7 @@ export async function measureImport(built: BuiltPage, run: Run): Promise<ImportT
   await page.evaluate(`dispatchEvent(new DragEvent('drop', { dataTransfer: window.dropped }))`);
   await page.getByText(says.verdicts.ok, { exact: true }).waitFor();
   const timeToVerdictMs = performance.now() - begin;
-  const longTasksMs = (await page.evaluate(WATCHED)) as number[];
+  const longTasksMs = await page.evaluate<number[]>(WATCHED);
   await page.close();
   return { timeToVerdictMs, longTasksMs };
 }

@@ -49,7 +49,7 @@ export async function timeRows(built: BuiltPage, whole: Run, rows: Rows): Promis
     await page.waitForTimeout(2000);
     await page.evaluate(timing(rows));
     await page.getByRole('button', { name: 'What if?' }).click();
-    timings.push((await page.evaluate('window.timed')) as Timing);
+    timings.push(await page.evaluate<Timing>('window.timed'));
     await page.close();
   }
   const middle = (name: keyof Timing): number => tenths(median(timings.map((one) => one[name])));

@@ -46,10 +46,9 @@ export async function watch(page: Page, seconds: number, until = 'true'): Promis
     return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0);
   };
   const before = await busy();
-  const seen = (await page.evaluate(watchFor(seconds, until))) as Omit<
-    PageProfile,
-    'mainThreadMsPerFrame'
-  >;
+  const seen = await page.evaluate<Omit<PageProfile, 'mainThreadMsPerFrame'>>(
+    watchFor(seconds, until),
+  );
   const mainThreadMsPerFrame =
     ((await busy()) - before) / Math.max(1, seen.frameIntervalsMs.length);
   await session.detach();

@@ -226,10 +226,9 @@ test.each(INSTALL_SOURCES)(
   LONG,
 );
 
-test('`engines` in package.json allows the same Node versions as Vite', () => {
-  const engines = (folder: string): unknown =>
-    JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')).engines;
-  expect(engines('.')).toEqual(engines('node_modules/vite'));
+test('the code is checked against the types of the oldest Node that `engines` allows', () => {
+  const { engines, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  expect(engines.node).toBe(`>=${parseInt(devDependencies['@types/node'])}`);
 });
 
 test('the npm `prepare` script skips the build when `npm ci` is run in the repository itself', async () => {

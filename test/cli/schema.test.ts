@@ -100,7 +100,7 @@ test('every time field in the schema also accepts a string with a unit', () => {
   expect(after.filter((text) => !text.startsWith('},{"$ref":"#/$defs/time"}'))).toEqual([]);
 });
 
-test('the JSON Schema agrees with the engine’s validator, except on errors that it cannot express', () => {
+test('the JSON Schema agrees with the engine’s validator, except on errors that it cannot express', async () => {
   const fields = (value: unknown, path: string[] = []): string[][] =>
     typeof value !== 'object' || value === null
       ? []
@@ -113,7 +113,7 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
   const change = fc.constantFrom<unknown>(undefined, null, -1, 0.5, 'x', '', {}, true, 1e9);
   // Engine validation errors that JSON Schema cannot express, so the two may disagree on them.
   const beyond = /unknown-(reference|field)|duplicate|contradicts|unreachable|too-|out-of-range/;
-  forAll(1_000, fc.constantFrom(...paths), change, (path, value) => {
+  await forAll(1_000, fc.constantFrom(...paths), change, (path, value) => {
     const draft = structuredClone(RICH) as unknown as Record<string, unknown>;
     const parent = path
       .slice(0, -1)

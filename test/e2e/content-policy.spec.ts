@@ -18,7 +18,7 @@ const INJECTIONS: readonly (readonly [
     },
   ],
   [TEXT_AS_CODE, () => document.body.setAttribute('onclick', 'document.title = "smuggled"')],
-  [TEXT_AS_CODE, () => void new Worker('data:text/javascript,')],
+  [TEXT_AS_CODE, () => new Worker('data:text/javascript,').terminate()],
   [
     TEXT_AS_CODE,
     () => {

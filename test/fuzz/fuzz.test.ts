@@ -28,7 +28,7 @@ beforeAll(async () => {
     build: {
       ssr: fileURLToPath(new URL('share.ts', import.meta.url)),
       outDir: folder,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { output: { entryFileNames: 'share.mjs', codeSplitting: false } },
     },
   });

@@ -159,9 +159,9 @@ const systems: Reader = {
   },
 };
 
-const RECORDED = fc
-  .sample(historyArbitrary, { numRuns: 200, seed: 6 })
-  .flatMap((history) => NOTATIONS.map((write) => write(history)));
+const RECORDED = (await fc.sample(historyArbitrary, { numRuns: 200, seed: 6 })).flatMap((history) =>
+  NOTATIONS.map((write) => write(history)),
+);
 
 const histories: Reader = {
   damaged: (dice) => corruptText(dice.oneOf(RECORDED), dice),

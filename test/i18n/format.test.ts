@@ -15,8 +15,8 @@ describe('formatting of numbers, amounts and other values in UI text', () => {
     expect(rupees(-400)).toBe('-₹400');
   });
 
-  it('inserts digit-group separators into any amount without changing its digits', () => {
-    forAll(fc.integer({ min: 0, max: 1e12 }), (amount) => {
+  it('inserts digit-group separators into any amount without changing its digits', async () => {
+    await forAll(fc.integer({ min: 0, max: 1e12 }), (amount) => {
       const text = count(amount);
       expect(Number(text.replaceAll(',', ''))).toBe(amount);
       expect(text).toMatch(/^\d{1,2}(,\d{2})*(,\d{3})$|^\d{1,3}$/);

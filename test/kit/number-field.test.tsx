@@ -189,10 +189,10 @@ function expectWholeTextOrNone(input: HTMLElement, unit: NumberUnit, typed: Type
   return fits;
 }
 
-test('in a field of any unit, typed key by key, the whole text counts or none of it', () => {
+test('in a field of any unit, typed key by key, the whole text counts or none of it', async () => {
   const units = fc.constantFrom(...(Object.keys(ENDINGS) as NumberUnit[]));
   const texts = fc.array(typedText, { minLength: 1, maxLength: 3 });
-  forAll(sized(80, 3000), fc.tuple(units, texts), ([unit, all]) => {
+  await forAll(sized(80, 3000), fc.tuple(units, texts), ([unit, all]) => {
     cleanup();
     render(<Form unit={unit} min={0} max={5e6} places={9} />);
     for (const typed of all) expectWholeTextOrNone(field(), unit, typed);
@@ -204,7 +204,7 @@ function DecisionForm() {
   return <Answers text={en} file={file} table={null} selectedSites={[]} keyCount={60} />;
 }
 
-test('text that a field of Test a layout refuses leaves the whole form as it was', () => {
+test('text that a field of Test a layout refuses leaves the whole form as it was', async () => {
   render(<DecisionForm />);
   const fields = screen.getAllByRole<HTMLInputElement>('spinbutton', { hidden: true });
   const unitOf = (label: string): NumberUnit => {
@@ -212,7 +212,7 @@ test('text that a field of Test a layout refuses leaves the whole form as it was
     return /Replicas|Keys/.test(label) ? 'none' : /Requests/.test(label) ? 'rate' : 'h';
   };
   for (const details of document.querySelectorAll('details')) details.open = true;
-  const texts = fc.sample(typedText, { numRuns: fields.length * sized(2, 40), seed: 1 });
+  const texts = await fc.sample(typedText, { numRuns: fields.length * sized(2, 40), seed: 1 });
   for (const [nth, typed] of texts.entries()) {
     const input = fields[nth % fields.length]!;
     const before = draft.store.getState().file;

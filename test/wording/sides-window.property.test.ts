@@ -68,9 +68,9 @@ const fault = fc.oneof(
 );
 const quorum = fc.integer({ min: 1, max: 5 });
 
-test('a replica that is said to refuse has no answer in the window shown, whatever faults came before', () => {
+test('a replica that is said to refuse has no answer in the window shown, whatever faults came before', async () => {
   let refusals = 0;
-  forAll(
+  await forAll(
     sized(30, 150),
     fc.constantFrom<Mode>('cp', 'cp', 'tunable', 'tunable', 'ap'),
     fc.tuple(quorum, quorum),

@@ -21,6 +21,7 @@ class VersionTreeNode {
   readonly root: VersionTreeNode;
   /** The top of this node's first-child path: climb while the node is a first child. Speeds up `isAncestorOf`. */
   readonly line: VersionTreeNode;
+  // oxlint-disable-next-line no-unused-private-class-members -- Each child reads its parent's.
   private hasChild = false;
 
   constructor(version: VersionId, parent: VersionTreeNode | null) {

@@ -6,7 +6,7 @@ const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
   [/[ijl.,:;’\s]|\p{Mc}/u, 0.28],
   [/[ftr-]/, 0.38],
   [/[mwMW✕✓…]/, 0.84],
-  [/[A-Z\u0900-\u097f]/, 0.64],
+  [/[A-Z\p{Script_Extensions=Devanagari}]/u, 0.64],
 ];
 const USUAL = 0.54;
 export const LINE = 1.15;

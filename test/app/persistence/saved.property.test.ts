@@ -8,7 +8,7 @@ import { BLOCKED_STORAGE, fakeStorage } from '../../ports/storage.ts';
 
 const memory = (text: string) => fakeStorage(new Map([['cap-local', text]]));
 
-test('saved preferences round-trip through storage', () => {
+test('saved preferences round-trip through storage', async () => {
   const saved: fc.Arbitrary<Saved> = fc.record({
     language: fc.constantFrom('en', 'hi-Latn', 'hi'),
     theme: fc.constantFrom('system', 'light', 'dark'),
@@ -21,19 +21,19 @@ test('saved preferences round-trip through storage', () => {
     fragment: fc.option(fc.string(), { nil: null }),
     playhead: fc.nat(),
   });
-  forAll(saved, (value) => {
+  await forAll(saved, (value) => {
     const storage = fakeStorage();
     writeSaved(storage, value);
     expect(readSaved(storage)).toEqual(value);
   });
 });
 
-test('corrupt or unavailable storage gives the default preferences', () => {
+test('corrupt or unavailable storage gives the default preferences', async () => {
   expect(readSaved(BLOCKED_STORAGE)).toEqual(NOTHING_SAVED);
   expect(() => writeSaved(BLOCKED_STORAGE, NOTHING_SAVED)).not.toThrow();
   expect(readSaved(fakeStorage())).toEqual(NOTHING_SAVED);
   expect(readSaved(memory('x'.repeat(1e6)))).toEqual(NOTHING_SAVED);
-  forAll(fc.oneof(fc.string(), fc.json()), (text) => {
+  await forAll(fc.oneof(fc.string(), fc.json()), (text) => {
     const read = readSaved(memory(text));
     expect(['en', 'hi-Latn', 'hi']).toContain(read.language);
     expect(typeof read.sound).toBe('boolean');

@@ -92,7 +92,7 @@ const contents = (longestText: number, mostBranches: number) =>
 
 const NUM_RUNS = { numRuns: sized(60, 1500) };
 
-test('a link is refused when it is written, or the page and the commands read it back equal', () => {
+test('a link is refused when it is written, or the page and the commands read it back equal', async () => {
   const outcomes = new Set<boolean>();
   const playheads = seldom(1, LIMITS.played, 0.5, -1);
   const property = fc.property(contents(TEXT_MAX + 1, 64), playheads, (content, playhead) => {
@@ -104,7 +104,7 @@ test('a link is refused when it is written, or the page and the commands read it
     for (const back of [read.ok && read.value, opened.ok && opened.link])
       expect({ savedTunableSettings: [], ...back }).toMatchObject({ ...content, playhead });
   });
-  fc.assert(property, NUM_RUNS);
+  await fc.assert(property, NUM_RUNS);
   expect(outcomes.size).toBe(2);
 });
 
@@ -112,7 +112,7 @@ test('a run within the limits comes back equal from storage and from its exporte
   const valid = contents(TEXT_MAX, 64).filter(
     ({ run }) => parseRun(run).ok && resolveScenario(run).ok,
   );
-  const property = fc.asyncProperty(valid, async (content) => {
+  const property = fc.property(valid, async (content) => {
     const storage = fakeStorage();
     const text = storedText(content);
     createWorkLibrary(storage).restore(itemOfRun({ id: 1, fragment: '', playhead: 5, text }));

@@ -73,8 +73,8 @@ test('playback returns from slow motion to normal speed gradually, over 300 ms',
   expect(play(slow, 320, () => ({})).pace.multiplier).toBe(1);
 });
 
-test('playback takes at most about 2.5 s of real time to reach the next scheduled event', () => {
-  forAll(
+test('playback takes at most about 2.5 s of real time to reach the next scheduled event', async () => {
+  await forAll(
     fc.integer({ min: 1000, max: 5_000_000 }),
     fc.boolean(),
     fc.option(fc.constant(0), { nil: null }),

@@ -38,7 +38,7 @@ const death = fc.record({
   acts: fc.boolean(),
 });
 
-test('the run’s state survives workers dying or hanging at random times', () => {
+test('the run’s state survives workers dying or hanging at random times', async () => {
   const property = fc.property(fc.array(death, { minLength: 1, maxLength: 6 }), (deaths) => {
     const harness = freePlay();
     const { app, state } = harness;
@@ -74,7 +74,7 @@ test('the run’s state survives workers dying or hanging at random times', () =
     expect(run.interventions.map(({ kind }) => kind)).toEqual(done);
     expect(summary.traceHash).toBe(simulated(run, playhead).traceHash());
   });
-  fc.assert(property, { numRuns: RUNS, seed: 6 });
+  await fc.assert(property, { numRuns: RUNS, seed: 6 });
 });
 
 test('while a long run is replayed after a worker crash, the app shows progress and keeps its playback position', () => {

@@ -110,14 +110,14 @@ describe('violations of eventual consistency', () => {
   });
 });
 
-test('a correct system is never reported as violating eventual consistency, no matter when the run ends', () => {
+test('a correct system is never reported as violating eventual consistency, no matter when the run ends', async () => {
   const duration = fc.integer({ min: ms(100), max: ms(30_000) });
   const intervals = fc.record({
     hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),
     antiEntropyInterval: fc.constantFrom(0, ms(500), ms(5000)),
     suspectAfter: fc.integer({ min: ms(200), max: ms(3000) }),
   });
-  forAll(
+  await forAll(
     60,
     fc.constantFrom<Mode>('cp', 'ap', 'tunable'),
     duration,

@@ -21,8 +21,8 @@ const vector: fc.Arbitrary<VersionVector> = fc.array(fc.nat(3), { maxLength: 4 }
 const stamp: fc.Arbitrary<Stamp> = fc.tuple(fc.nat(3), fc.nat(3));
 const same = (a: VersionVector, b: VersionVector): boolean => compare(a, b) === 'equal';
 
-test('version vector join is idempotent, commutative and associative, with the empty vector as identity', () => {
-  forAll(vector, vector, vector, (a, b, c) => {
+test('version vector join is idempotent, commutative and associative, with the empty vector as identity', async () => {
+  await forAll(vector, vector, vector, (a, b, c) => {
     expect(same(joinVectors(a, a), a)).toBe(true);
     expect(same(joinVectors(a, b), joinVectors(b, a))).toBe(true);
     expect(same(joinVectors(joinVectors(a, b), c), joinVectors(a, joinVectors(b, c)))).toBe(true);
@@ -30,31 +30,31 @@ test('version vector join is idempotent, commutative and associative, with the e
   });
 });
 
-test('the join of two version vectors is the least vector that dominates both', () => {
-  forAll(vector, vector, vector, (a, b, upper) => {
+test('the join of two version vectors is the least vector that dominates both', async () => {
+  await forAll(vector, vector, vector, (a, b, upper) => {
     const joined = joinVectors(a, b);
     expect(dominates(joined, a) && dominates(joined, b)).toBe(true);
     if (dominates(upper, a) && dominates(upper, b)) expect(dominates(upper, joined)).toBe(true);
   });
 });
 
-test('`dominates` is a partial order on version vectors', () => {
-  forAll(vector, vector, vector, (a, b, c) => {
+test('`dominates` is a partial order on version vectors', async () => {
+  await forAll(vector, vector, vector, (a, b, c) => {
     expect(dominates(a, a)).toBe(true);
     if (dominates(a, b) && dominates(b, c)) expect(dominates(a, c)).toBe(true);
     if (dominates(a, b) && dominates(b, a)) expect(compare(a, b)).toBe('equal');
   });
 });
 
-test('swapping the two version vectors passed to `compare` mirrors its result', () => {
+test('swapping the two version vectors passed to `compare` mirrors its result', async () => {
   const mirrored = { equal: 'equal', before: 'after', after: 'before', concurrent: 'concurrent' };
-  forAll(vector, vector, (a, b) => {
+  await forAll(vector, vector, (a, b) => {
     expect(compare(b, a)).toBe(mirrored[compare(a, b)]);
   });
 });
 
-test('incrementing a version vector gives a later one, and increments by two different replicas are concurrent', () => {
-  forAll(vector, fc.nat(3), (from, replica) => {
+test('incrementing a version vector gives a later one, and increments by two different replicas are concurrent', async () => {
+  await forAll(vector, fc.nat(3), (from, replica) => {
     const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
     expect(compare(next, from)).toBe('after');
     const other = advanceVector(from, replica + 1, (from[replica + 1] ?? 0) + 1);
@@ -62,8 +62,8 @@ test('incrementing a version vector gives a later one, and increments by two dif
   });
 });
 
-test('timestamps are totally ordered, and all are greater than FIRST_STAMP', () => {
-  forAll(stamp, stamp, stamp, (a, b, c) => {
+test('timestamps are totally ordered, and all are greater than FIRST_STAMP', async () => {
+  await forAll(stamp, stamp, stamp, (a, b, c) => {
     expect(Math.sign(compareStamps(a, b))).toBe(-Math.sign(compareStamps(b, a)) + 0);
     if (compareStamps(a, b) === 0) expect(a).toEqual(b);
     if (compareStamps(a, b) > 0 && compareStamps(b, c) > 0) {

@@ -46,14 +46,14 @@ function differentLeaves(a: readonly MerkleEntry[], b: readonly MerkleEntry[]): 
   return [...new Set(different.map(({ key }) => leafOf(key)))].sort((x, y) => x - y);
 }
 
-test('a Merkle exchange finds exactly the leaves that differ', () => {
-  forAll(entries, entries, (a, b) => {
+test('a Merkle exchange finds exactly the leaves that differ', async () => {
+  await forAll(entries, entries, (a, b) => {
     expect(exchange(a, b).leaves).toEqual(differentLeaves(a, b));
   });
 });
 
-test('Dynamo §4.7: replicas that agree exchange only the Merkle root hash', () => {
-  forAll(entries, (same) => {
+test('Dynamo §4.7: replicas that agree exchange only the Merkle root hash', async () => {
+  await forAll(entries, (same) => {
     expect(exchange(same, [...same].reverse())).toEqual({ leaves: [], sent: 1 });
   });
 });

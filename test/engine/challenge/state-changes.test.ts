@@ -60,8 +60,8 @@ test.each([
   expect(found[0].before).not.toBe(found[0].after);
 });
 
-test('a changed value never looks the same before and after, and stays short', () => {
-  fc.assert(
+test('a changed value never looks the same before and after, and stays short', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (old, current) => {
       const found = changes({ log: [note, old] }, { log: [note, current] });
       expect(found.length > 0).toBe(JSON.stringify(old) !== JSON.stringify(current));

@@ -67,12 +67,12 @@ function recordedBy(events: readonly HistoryEvent[]): RecordedOperation[] | null
   return real ? told.map((one, index) => ({ ...one, index })) : null;
 }
 
-test('an ordering cycle is found if and only if the history is not linearizable', () => {
+test('an ordering cycle is found if and only if the history is not linearizable', async () => {
   const kinds = ['read', 'read', 'write', 'update', 'update'] as const;
   let broken = 0;
   let whole = 0;
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 20, maxLength: 110, size: 'max' });
-  forAll(3000, numbers, (ns) => {
+  await forAll(3000, numbers, (ns) => {
     const events = historyFrom(ns, { lies: 8, kinds });
     const told = recordedBy(events);
     if (!told) return;
@@ -109,10 +109,10 @@ function expectTrue({ after, before }: OrderCycle, all: readonly OperationRecord
   expect(way.at(-1)).toBe(1);
 }
 
-test('for random histories, every statement in the explanation of a violation is true', () => {
+test('for random histories, every statement in the explanation of a violation is true', async () => {
   const told = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
-  forAll(500, numbers, (ns) => {
+  await forAll(500, numbers, (ns) => {
     const history = historyOf(ns);
     const recordOf = history.operation.bind(history);
     const checker = new LinearizabilityChecker();

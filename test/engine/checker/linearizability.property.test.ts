@@ -20,8 +20,8 @@ test.each([
   { processes: 6, operations: 24, lies: 1 },
 ])(
   'the checker and the oracle agree on the first violating event in random histories (%o)',
-  (shape) => {
-    forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
+  async (shape) => {
+    await forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
       const events = historyFrom(ns, shape);
       expect(flaggedAt(events)).toBe(firstBad(events));
     });
@@ -35,9 +35,9 @@ test.each([
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
 ])(
   'the operations reported as proof of a violation are non-linearizable by themselves (%o)',
-  (shape) => {
+  async (shape) => {
     let found = 0;
-    forAll(3000, numbers, (ns) => {
+    await forAll(3000, numbers, (ns) => {
       const checker = new RegisterChecker();
       const events = historyFrom(ns, shape);
       for (const event of events) {
@@ -56,10 +56,10 @@ test.each([
   },
 );
 
-test('a cloned checker and its original evolve independently', () => {
+test('a cloned checker and its original evolve independently', async () => {
   const verdicts = (checker: RegisterChecker, events: readonly HistoryEvent[]) =>
     events.map((event) => checker.push(event));
-  forAll(1000, numbers, numbers, fc.nat(100), (ns, other, share) => {
+  await forAll(1000, numbers, numbers, fc.nat(100), (ns, other, share) => {
     // Build two histories with a common prefix. Clone the checker after the prefix, then give the rest of `branch` to
     // the clone and the rest of `events` to the original.
     const events = historyFrom(ns);
@@ -211,10 +211,10 @@ test.each([
   },
 );
 
-test('the online checker flags exactly the first non-linearizable prefix', () => {
+test('the online checker flags exactly the first non-linearizable prefix', async () => {
   let bad = 0;
   let count = 0;
-  forAll(4000, numbers, (ns) => {
+  await forAll(4000, numbers, (ns) => {
     const events = historyFrom(ns);
     const first = firstBad(events);
     count++;

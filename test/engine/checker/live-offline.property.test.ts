@@ -53,9 +53,9 @@ function foundLive(simulation: Simulation): number | null {
 
 test.each(['cp', 'ap', 'tunable'] as const)(
   'the online and offline linearizability checkers flag the same first violation in %s mode',
-  (mode) => {
+  async (mode) => {
     let violated = 0;
-    forAll(RUNS, runs, ({ until, seed, faults }) => {
+    await forAll(RUNS, runs, ({ until, seed, faults }) => {
       const interventions = faults.flat().sort((a, b) => a.at - b.at);
       const simulation = begin(mode, seed, interventions);
       simulation.runUntil(until);

@@ -51,9 +51,9 @@ describe('the hierarchy of consistency models', () => {
   });
 });
 
-test('on random histories, satisfying a consistency model implies satisfying all weaker ones', () => {
+test('on random histories, satisfying a consistency model implies satisfying all weaker ones', async () => {
   const apart = new Set<string>();
-  forAll(RUNS, numbers, fc.nat(2), (drawn, lies) => {
+  await forAll(RUNS, numbers, fc.nat(2), (drawn, lies) => {
     const records = storeHistory(drawn, { lies: lies * 5 });
     const { rungs } = modelReportOf(records, { bounds: { k: 0, t: 0 } });
     const verdicts = Object.fromEntries(

@@ -319,9 +319,9 @@ test.each([
   ['server timestamps', true],
 ] as const)(
   'when versions are ordered by %s, the session checker finds the same violations as the reference implementation',
-  (_, ordered) => {
+  async (_, ordered) => {
     const seen = new Set<string>();
-    forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {
+    await forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {
       const driver = random(draws, ordered);
       const expected = oracle(driver.history.records, ordered ? driver.stamps : null);
       expect(named(driver.found)).toEqual(expected);
@@ -342,8 +342,8 @@ test('events pushed to a cloned checker do not affect the original', () => {
   expect(checker.status(1)).toEqual(before);
 });
 
-test('a checker cloned mid-history reaches the same verdicts as the original', () => {
-  forAll(fc.array(draw, { minLength: 20, maxLength: 60, size: 'max' }), (draws) => {
+test('a checker cloned mid-history reaches the same verdicts as the original', async () => {
+  await forAll(fc.array(draw, { minLength: 20, maxLength: 60, size: 'max' }), (draws) => {
     const driver = random(draws, true);
     const whole = new SessionChecker((a, b) => driver.stamps.get(a)! - driver.stamps.get(b)!);
     let copy: SessionChecker | null = null;

@@ -40,23 +40,27 @@ test('a read whose reply has no version is not measured for staleness', () => {
   expect(new StalenessMeter().push(silent, record!, () => undefined)).toBeNull();
 });
 
-test('each read’s k- and t-staleness match the definition', () => {
+test('each read’s k- and t-staleness match the definition', async () => {
   let stale = 0;
-  forAll(200, fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 400, size: 'max' }), (ns) => {
-    const records = recordsFrom(ns);
-    const lookup = (id: number): OperationRecord | undefined => records.find((r) => r.id === id);
-    const meter = new StalenessMeter();
-    for (const event of eventsOf(records)) {
-      const record = lookup(event.operation)!;
-      const now = event.type === 'invoke' ? invokeEvent(record) : completionEvent(record);
-      const measured = meter.push(now, record, lookup);
-      if (event.type !== 'ok' || event.f !== 'read') {
-        expect(measured).toBeNull();
-        continue;
+  await forAll(
+    200,
+    fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 400, size: 'max' }),
+    (ns) => {
+      const records = recordsFrom(ns);
+      const lookup = (id: number): OperationRecord | undefined => records.find((r) => r.id === id);
+      const meter = new StalenessMeter();
+      for (const event of eventsOf(records)) {
+        const record = lookup(event.operation)!;
+        const now = event.type === 'invoke' ? invokeEvent(record) : completionEvent(record);
+        const measured = meter.push(now, record, lookup);
+        if (event.type !== 'ok' || event.f !== 'read') {
+          expect(measured).toBeNull();
+          continue;
+        }
+        if (measured!.k > 0) stale++;
+        expect(measured).toEqual(definition(record, records));
       }
-      if (measured!.k > 0) stale++;
-      expect(measured).toEqual(definition(record, records));
-    }
-  });
+    },
+  );
   expect(stale).toBeGreaterThan(50);
 });

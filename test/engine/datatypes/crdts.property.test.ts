@@ -82,8 +82,8 @@ function replay<S extends object>(kind: Crdt<S>, steps: readonly Step[]): S[] {
 
 function laws<S extends object>(name: string, kind: Crdt<S>): void {
   describe(name, () => {
-    test('join is commutative, associative and idempotent', () => {
-      forAll(stepLists, (steps) => {
+    test('join is commutative, associative and idempotent', async () => {
+      await forAll(stepLists, (steps) => {
         const [a, b, c] = replay(kind, steps) as [S, S, S];
         const { join } = kind;
         expect(join(a, b)).toEqual(join(b, a));
@@ -93,8 +93,8 @@ function laws<S extends object>(name: string, kind: Crdt<S>): void {
       });
     });
 
-    test('merging the same states in any order gives the same value', () => {
-      forAll(stepLists, fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (steps, order) => {
+    test('merging the same states in any order gives the same value', async () => {
+      await forAll(stepLists, fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (steps, order) => {
         const copies = replay(kind, steps);
         const all = copies.reduce(kind.join);
         const otherwise = order.map((i) => copies[i]!).reduce(kind.join);
@@ -237,10 +237,10 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('no characters count as lost once all replicas have merged', () => {
+  test('no characters count as lost once all replicas have merged', async () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
-    forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {
+    await forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {
       const held = Array.from({ length: CITIES }, () => initial(0));
       for (const [replica, text, at] of steps) {
         const insert = { kind: 'act', name: 'insert', fields: { at, text } } as const;
@@ -255,10 +255,10 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
   });
 });
 
-test('inventory that is divided into per-replica quotas is never oversold, under any merges', () => {
+test('inventory that is divided into per-replica quotas is never oversold, under any merges', async () => {
   const { change, initial, join } = KINDS.shares;
   const replicaCount = CITIES;
-  forAll(stepLists, (steps) => {
+  await forAll(stepLists, (steps) => {
     const held = Array.from({ length: CITIES }, () => initial(10));
     let sold = 0;
     for (const { by: replica, from, draw } of steps) {

@@ -110,18 +110,18 @@ function play(run: Simulation, phases: readonly Phase[]): void {
   run.runUntil(ms(at + 3000));
 }
 
-const oversold = (shares: Kind) =>
-  fc.check(
+const neverOversells = (shares: Kind) =>
+  fc.assert(
     fc.property(plans, ({ mode, seed, phases }) => {
       const run = started(runWith(mode, seed), shares);
       play(run, phases);
       return sold(run) <= SEATS;
     }),
     { numRuns: sized(60, 5000), endOnFailure: true },
-  ).counterexample;
+  );
 
-test('seats are never oversold under random partitions, crashes and mode switches', () => {
-  expect(oversold(KINDS.shares)).toBeNull();
+test('seats are never oversold under random partitions, crashes and mode switches', async () => {
+  await neverOversells(KINDS.shares);
 });
 
 const { move, join, ...rest } = KINDS.shares;
@@ -135,8 +135,8 @@ test.each<[string, Kind]>([
         HOSTS.map((_, replica) => move!(content, { ...moving, replica })).reduce(join!),
     },
   ],
-])('an injected bug causes seats to be oversold: %s', (_, buggy) => {
-  expect(oversold(buggy)).not.toBeNull();
+])('an injected bug causes seats to be oversold: %s', async (_, buggy) => {
+  await expect(neverOversells(buggy)).rejects.toThrow(/Property failed/);
 });
 
 test('after a switch to CP in a partition, the majority can sell all seats except the isolated replica’s quota', () => {

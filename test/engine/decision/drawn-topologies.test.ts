@@ -14,7 +14,7 @@ const LEVELS = [...DECISION_LEVELS, 'RAFT', 'RAFT', 'RAFT', 'SERIAL'] as const;
 const isNear = (ms: number | null, expected: number) =>
   ms === expected || Math.abs(ms! - expected) <= 1.5;
 
-test.each(drawn(sized(4, 200), 1))(
+test.each(await drawn(sized(4, 200), 1))(
   'quorum arithmetic predicts the grid of topology %i',
   LONG,
   (nth, file) => {
@@ -70,7 +70,7 @@ test.each(drawn(sized(4, 200), 1))(
   },
 );
 
-test.each(drawn(sized(1, 12), 2))(
+test.each(await drawn(sized(1, 12), 2))(
   'renaming and reordering the sites of topology %i changes no advice',
   LONG,
   (_, file) => {

@@ -57,8 +57,8 @@ function expectKept({ before, change, after }: NonNullable<ReturnType<typeof app
   expect(layoutChangeText(en, before)!.note).toContain(hoursList(en, after.plan.decision.hours));
 }
 
-test('over drawn layouts, Apply shows the promised hours, latency, saving and level', () => {
-  const offers = drawn(sized(3, 40), 5).flatMap(([nth, file]) => {
+test('over drawn layouts, Apply shows the promised hours, latency, saving and level', async () => {
+  const offers = (await drawn(sized(3, 40), 5)).flatMap(([nth, file]) => {
     // Some have a site with clients alone, some the default hours, and some a rival level.
     const spare = file.sites.length > 2 && nth % 2 === 0 ? 0 : file.sites[0]!.replicas;
     const sites = file.sites.with(0, { ...file.sites[0]!, replicas: spare, rate: 3 });

@@ -30,5 +30,7 @@ const topologies = fc
       sites.some(({ rate }) => rate > 0) && sites.reduce((n, site) => n + site.replicas, 0) > 2,
   );
 
-export const drawn = (numRuns: number, seed: number) =>
-  fc.sample(topologies, { numRuns, seed, unbiased: true }).map((file, i) => [i, file] as const);
+export const drawn = async (numRuns: number, seed: number) =>
+  (await fc.sample(topologies, { numRuns, seed, plugins: [fc.unbiased()] })).map(
+    (file, i) => [i, file] as const,
+  );

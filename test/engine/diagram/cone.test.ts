@@ -60,9 +60,9 @@ function closureOf({ events, hops }: Exchange): (a: number, b: number) => boolea
 
 const step = fc.tuple(fc.nat(2), fc.nat(3), fc.nat(3));
 
-test('an event’s causal past and future match the definition of happens-before', () => {
+test('an event’s causal past and future match the definition of happens-before', async () => {
   let [led, apart] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 2, maxLength: 40 }), fc.nat(), (steps, at) => {
       const exchange = exchangeOf(steps);
       const { events, hops } = exchange;

@@ -85,7 +85,7 @@ test.each(Object.entries(PROTOCOLS))(
     const own = (run) => (source ? withProtocol(run, source) : run);
     await loadSandboxFor(own(runOf({})));
     const before = seen.arrived;
-    forAll(
+    await forAll(
       source ? sized(8, 40) : sized(20, 100),
       drawn,
       ({ seed, requests, faults, crowd, isScene }) => {

@@ -9,13 +9,13 @@ import { operationId } from '../../../src/engine/model.ts';
 import { historyOf, invocationOf } from './history-records.ts';
 import { forAll } from '../../for-all.ts';
 
-test('ChunkedList clones are independent of later pushes and sets', () => {
+test('ChunkedList clones are independent of later pushes and sets', async () => {
   const command = fc.oneof(
     fc.record({ kind: fc.constant('push'), on: fc.nat(4) }),
     fc.record({ kind: fc.constant('set'), on: fc.nat(4), where: fc.nat() }),
     fc.record({ kind: fc.constant('clone'), on: fc.nat(4) }),
   );
-  forAll(fc.nat(600), fc.array(command, { maxLength: 60 }), (length, commands) => {
+  await forAll(fc.nat(600), fc.array(command, { maxLength: 60 }), (length, commands) => {
     const first = new ChunkedList<number>();
     for (let i = 0; i < length; i++) first.push(i);
     const lists = [{ list: first, model: first.toArray() }];
@@ -70,8 +70,8 @@ test('completing an operation in a cloned history does not affect the original',
   expect(before[0]?.outcome).toBeNull();
 });
 
-test('listeners receive the same events as `eventsOf` derives from the history’s records, in the same order', () => {
-  forAll(fc.array(fc.nat(1_000_000), { maxLength: 300 }), (ns) => {
+test('listeners receive the same events as `eventsOf` derives from the history’s records, in the same order', async () => {
+  await forAll(fc.array(fc.nat(1_000_000), { maxLength: 300 }), (ns) => {
     const recorded = historyOf(ns);
     const heard: HistoryEvent[] = [];
     const again = new History();

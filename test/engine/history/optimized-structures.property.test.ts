@@ -26,9 +26,9 @@ const idOf = (clients: number, ordinals: number) =>
   fc.tuple(fc.nat(clients), fc.nat(ordinals)).map(([client, at]) => operationId(client, at));
 const KIND = fc.constantFrom('put', 'put', 'put', 'drop', 'clone');
 
-test('`ByOperation`, a table keyed by operation id, behaves like a Map, with independent clones', () => {
+test('`ByOperation`, a table keyed by operation id, behaves like a Map, with independent clones', async () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), id: idOf(20, 40) });
-  forAll(50, fc.array(command, { maxLength: 80, size: 'max' }), (commands) => {
+  await forAll(50, fc.array(command, { maxLength: 80, size: 'max' }), (commands) => {
     const all = [{ kept: new ByOperation<number>(), model: new Map<number, number>() }];
     commands.forEach(({ kind, on, id }, item) => {
       const { kept: actual, model } = all[on % all.length]!;
@@ -48,9 +48,9 @@ test('`ByOperation`, a table keyed by operation id, behaves like a Map, with ind
   });
 });
 
-test('the hinted handoff store keeps one hint per (target replica, write) pair, oldest first', () => {
+test('the hinted handoff store keeps one hint per (target replica, write) pair, oldest first', async () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), owner: fc.nat(1), id: idOf(1, 4) });
-  forAll(50, fc.array(command, { maxLength: 40, size: 'max' }), (commands) => {
+  await forAll(50, fc.array(command, { maxLength: 40, size: 'max' }), (commands) => {
     const all = [{ hints: noHints(), model: [] as Hint[] }];
     commands.forEach(({ kind, on, owner, id }, storedAt) => {
       const one = all[on % all.length]!;
@@ -106,10 +106,10 @@ test('`operationAt` returns an operation’s state as it was at an earlier point
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the deduplication table keeps each client’s 16 latest writes, and a retry does not overwrite the original', () => {
+test('the deduplication table keeps each client’s 16 latest writes, and a retry does not overwrite the original', async () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
-  forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
+  await forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
     const all = [{ kept: new RecentWrites(), model: new Map<number, DynamoVersion>() }];
     for (const { kind, on, id } of commands) {
       const { kept: actual, model } = all[on % all.length]!;

@@ -23,8 +23,8 @@ function popNext(queue: EventQueue): { time: number; value: number } {
   return { time, value: queue.pop() };
 }
 
-test('events are popped in time order, with ties in insertion order, however far ahead they are scheduled', () => {
-  forAll(script, (steps) => {
+test('events are popped in time order, with ties in insertion order, however far ahead they are scheduled', async () => {
+  await forAll(script, (steps) => {
     const queue = new EventQueue();
     let waiting: { time: number; value: number }[] = [];
     let now = 0;
@@ -47,8 +47,8 @@ test('events are popped in time order, with ties in insertion order, however far
   });
 });
 
-test('a cloned event queue is independent of the original and yields the same events', () => {
-  forAll(script, script, (before, after) => {
+test('a cloned event queue is independent of the original and yields the same events', async () => {
+  await forAll(script, script, (before, after) => {
     const queue = new EventQueue();
     let [value, now] = [0, 0];
     const play = (on: EventQueue, steps: readonly (number | null)[]): void => {

@@ -253,7 +253,7 @@ test('a `storm` fault makes a link slow and intermittently down until it expires
   expect(shares.every((share) => share === 1 || share < 0.3)).toBe(true);
 });
 
-test('under random faults, every sent message is delivered, dropped or waiting', () => {
+test('under random faults, every sent message is delivered, dropped or waiting', async () => {
   const instants = Array.from({ length: 30 }, (_, i) => 10 + i * 37);
   const at = fc.integer({ min: 1, max: 1500 });
   const act: fc.Arbitrary<ResolvedIntervention> = fc.oneof(
@@ -269,7 +269,7 @@ test('under random faults, every sent message is delivered, dropped or waiting',
     at.map((when) => cut(when, 0)),
     fc.record({ kind: fc.constant('heal'), at, fibres: fc.constant([0]) }),
   );
-  forAll(
+  await forAll(
     300,
     fc.array(act, { maxLength: 14 }),
     fc.integer({ min: 1, max: 3000 }),

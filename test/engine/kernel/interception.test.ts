@@ -219,7 +219,7 @@ describe('an intervention that drops one message, when replayed in the other con
 const ACTIONS: readonly MessageAction[] = ['drop', 'double', 'hold', 'release'];
 const RUNS = sized(12, 200);
 
-test('a run with random message interventions has the same hash when cloned or replayed from its share link', () => {
+test('a run with random message interventions has the same hash when cloned or replayed from its share link', async () => {
   const moment = fc.record({
     after: fc.integer({ min: 1, max: 3 * SECOND }),
     which: fc.nat(),
@@ -227,7 +227,7 @@ test('a run with random message interventions has the same hash when cloned or r
     lasts: fc.option(fc.integer({ min: 1, max: SECOND }), { nil: undefined }),
   });
   const drawn = fc.record({ seed: fc.nat(100_000), moments: fc.array(moment, { minLength: 3 }) });
-  forAll(RUNS, drawn, ({ seed, moments }) => {
+  await forAll(RUNS, drawn, ({ seed, moments }) => {
     const simulation = createSimulation(drawRun(seed, DEFAULT_PROFILE));
     for (const { after, which, deed: action, lasts } of moments) {
       simulation.runUntil(simulation.now + after);

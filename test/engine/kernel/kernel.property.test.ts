@@ -169,34 +169,40 @@ test('after a restart, outgoing messages do not wait for a disk write that the c
   );
 });
 
-test('when a replica crashes, exactly the journal records that were synced to disk survive', () => {
+test('when a replica crashes, exactly the journal records that were synced to disk survive', async () => {
   const instants = fc.uniqueArray(fc.integer({ min: 1, max: 5000 }), {
     minLength: 1,
     maxLength: 15,
   });
-  forAll(300, instants, fc.integer({ min: 1, max: 7000 }), fc.boolean(), (times, crashAt, wait) => {
-    const sorted = times.toSorted((a, b) => a - b);
-    const plan = Object.fromEntries(
-      sorted.map((time): [number, ReplicaScript] => [
-        time,
-        (_s, _i, out) => out.persist(record(`r${time}`), wait),
-      ]),
-    );
-    const { kernel } = runKernel(20_000, {
-      acts: [at(plan)],
-      disk: DISK,
-      interventions: [crash(crashAt, 0)],
-    });
-    // Reference model of group commit: a sync starts as soon as a record is waiting and no sync is running.
-    let durable = 0;
-    for (let begin = sorted[0]!; begin + 500 < crashAt && durable < sorted.length;) {
-      durable = sorted.filter((time) => time <= begin).length;
-      begin = Math.max(begin + 500, sorted[durable] ?? Infinity);
-    }
-    const survived = sorted.slice(0, durable).map((time) => `r${time}`);
-    expect(kernel.replicas[0]!.journal.map(({ kind }) => kind)).toEqual(survived);
-    expect(kernel.replicas[0]!.up).toBe(false);
-  });
+  await forAll(
+    300,
+    instants,
+    fc.integer({ min: 1, max: 7000 }),
+    fc.boolean(),
+    (times, crashAt, wait) => {
+      const sorted = times.toSorted((a, b) => a - b);
+      const plan = Object.fromEntries(
+        sorted.map((time): [number, ReplicaScript] => [
+          time,
+          (_s, _i, out) => out.persist(record(`r${time}`), wait),
+        ]),
+      );
+      const { kernel } = runKernel(20_000, {
+        acts: [at(plan)],
+        disk: DISK,
+        interventions: [crash(crashAt, 0)],
+      });
+      // Reference model of group commit: a sync starts as soon as a record is waiting and no sync is running.
+      let durable = 0;
+      for (let begin = sorted[0]!; begin + 500 < crashAt && durable < sorted.length;) {
+        durable = sorted.filter((time) => time <= begin).length;
+        begin = Math.max(begin + 500, sorted[durable] ?? Infinity);
+      }
+      const survived = sorted.slice(0, durable).map((time) => `r${time}`);
+      expect(kernel.replicas[0]!.journal.map(({ kind }) => kind)).toEqual(survived);
+      expect(kernel.replicas[0]!.up).toBe(false);
+    },
+  );
 });
 
 test('a snapshot truncates the journal only after the snapshot has been synced to disk', () => {
@@ -261,14 +267,14 @@ test('a host crash takes down its replicas of every service', () => {
   ]);
 });
 
-test('a timer fires once, at the deadline that was set last, and never fires if cancelled', () => {
+test('a timer fires once, at the deadline that was set last, and never fires if cancelled', async () => {
   const change = fc.record({
     time: fc.integer({ min: 1, max: 500 }),
     timer: fc.constantFrom('election', 'beat', 'once/1'),
     wait: fc.option(fc.integer({ min: 1, max: 300 })),
   });
   const script = fc.uniqueArray(change, { selector: ({ time }) => time, maxLength: 40 });
-  forAll(300, script, (changes) => {
+  await forAll(300, script, (changes) => {
     const plan = changes.map(({ time, timer, wait }): [number, ReplicaScript] => [
       time,
       (_state, _input, out) => {

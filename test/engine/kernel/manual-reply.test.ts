@@ -72,7 +72,7 @@ test('the simulator refuses to inject a reply that is already queued or does not
   });
 });
 
-test('a cloned simulation keeps the same trace hash and metrics as the original when replies to clients are injected', () => {
+test('a cloned simulation keeps the same trace hash and metrics as the original when replies to clients are injected', async () => {
   const acts = fc.array(
     fc.record(
       {
@@ -86,7 +86,7 @@ test('a cloned simulation keeps the same trace hash and metrics as the original 
     { minLength: 4, maxLength: 12 },
   );
   const runs = sized(6, 500);
-  forAll(runs, acts, fc.constantFrom<Mode>('cp', 'ap', 'tunable'), (drawn, mode) => {
+  await forAll(runs, acts, fc.constantFrom<Mode>('cp', 'ap', 'tunable'), (drawn, mode) => {
     const run = runWith(
       drawn.toSorted((a, b) => a.at - b.at),
       mode,

@@ -18,19 +18,19 @@ function relative(actual: number, wanted: number): number {
   return wanted === 0 ? Math.abs(actual) : Math.abs(actual / wanted - 1);
 }
 
-test('ln, exp and power agree with Math to 1e-13', () => {
+test('ln, exp and power agree with Math to 1e-13', async () => {
   const positive = fc.double({ min: 1e-300, max: 1e300, noNaN: true });
-  forAll(2000, positive, (x) => {
+  await forAll(2000, positive, (x) => {
     expect(relative(ln(x), Math.log(x))).toBeLessThan(2e-15);
   });
-  forAll(2000, fc.double({ min: 0.5, max: 2, noNaN: true }), (x) => {
+  await forAll(2000, fc.double({ min: 0.5, max: 2, noNaN: true }), (x) => {
     expect(relative(ln(x), Math.log(x))).toBeLessThan(2e-15);
   });
-  forAll(2000, fc.double({ min: -700, max: 700, noNaN: true }), (x) => {
+  await forAll(2000, fc.double({ min: -700, max: 700, noNaN: true }), (x) => {
     expect(relative(exp(x), Math.exp(x))).toBeLessThan(1e-13);
   });
   const base = fc.double({ min: 1e-10, max: 1, noNaN: true });
-  forAll(2000, base, fc.double({ min: -10, max: 10, noNaN: true }), (x, y) => {
+  await forAll(2000, base, fc.double({ min: -10, max: 10, noNaN: true }), (x, y) => {
     expect(relative(power(x, y), x ** y)).toBeLessThan(1e-13);
   });
 });
@@ -150,8 +150,8 @@ const simple: fc.Arbitrary<Delay> = fc.oneof(
 );
 const unit = fc.nat(2 ** 32 - 1).map((x) => x / 2 ** 32);
 
-test('a sampled delay is a whole number of microseconds, and never decreases as the random draw grows', () => {
-  forAll(simple, unit, unit, (delay, a, b) => {
+test('a sampled delay is a whole number of microseconds, and never decreases as the random draw grows', async () => {
+  await forAll(simple, unit, unit, (delay, a, b) => {
     const [low, high] = [sampleDelay(delay, Math.min(a, b)), sampleDelay(delay, Math.max(a, b))];
     expect(Number.isSafeInteger(low) && low >= 0).toBe(true);
     expect(low).toBeLessThanOrEqual(high);

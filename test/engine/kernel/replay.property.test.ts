@@ -94,8 +94,8 @@ function finish(kernel: Kernel): unknown {
   return [kernel.traceHash(), kernel.prefixHash(), events, messages, cuts, journals, flights];
 }
 
-test('a simulation cloned at any time ends in the same state as an uninterrupted run', () => {
-  forAll(80, cases, fc.array(when, { maxLength: 4 }), ({ seed, interventions }, stops) => {
+test('a simulation cloned at any time ends in the same state as an uninterrupted run', async () => {
+  await forAll(80, cases, fc.array(when, { maxLength: 4 }), ({ seed, interventions }, stops) => {
     const straight = startKernel(setupOf(seed, interventions));
     const expected = [finish(straight.kernel), straight.watcher.lines, straight.clients.lines];
     let { kernel } = startKernel(setupOf(seed, interventions));
@@ -117,8 +117,8 @@ function logsOf(kernel: Kernel): unknown[] {
   ];
 }
 
-test('the trace hash is the same whether a run is simulated at once or in several increments', () => {
-  forAll(60, cases, fc.array(when, { maxLength: 30 }), ({ seed, interventions }, stops) => {
+test('the trace hash is the same whether a run is simulated at once or in several increments', async () => {
+  await forAll(60, cases, fc.array(when, { maxLength: 30 }), ({ seed, interventions }, stops) => {
     const sliced = startKernel(setupOf(seed, interventions)).kernel;
     const hashes = stops
       .toSorted((a, b) => a - b)
@@ -135,8 +135,8 @@ test('the trace hash is the same whether a run is simulated at once or in severa
   });
 });
 
-test('an intervention added mid-run has the same effect as one scheduled at the start', () => {
-  forAll(60, cases, intervention, fc.nat(END), ({ seed, interventions }, added, lead) => {
+test('an intervention added mid-run has the same effect as one scheduled at the start', async () => {
+  await forAll(60, cases, intervention, fc.nat(END), ({ seed, interventions }, added, lead) => {
     const known = startKernel(setupOf(seed, [...interventions, added])).kernel;
     const { kernel } = startKernel(setupOf(seed, interventions));
     kernel.runUntil(Math.max(0, added.at - 1 - (lead % added.at)));

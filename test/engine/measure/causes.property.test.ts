@@ -54,9 +54,9 @@ const dynamoRuns = fc
     return runOf({ scenario, mode, settings, seed, interventions });
   });
 
-test('no violation is blamed on clock skew or an injected bug in a run that has neither', () => {
+test('no violation is blamed on clock skew or an injected bug in a run that has neither', async () => {
   let violations = 0;
-  forAll(RUNS, dynamoRuns, (run) => {
+  await forAll(RUNS, dynamoRuns, (run) => {
     const simulation = simulated(run, 30 * SECOND);
     const measures = simulation.measures();
     violations += measures.violations.length;

@@ -14,9 +14,9 @@ import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
 import type { Intervention, Mode } from '../../../src/engine/scenario/types.ts';
 import { forAll } from '../../for-all.ts';
 
-test('the quantile of two lists together is that of their values in one', () => {
+test('the quantile of two lists together is that of their values in one', async () => {
   const numbers = fc.array(fc.nat(20), { maxLength: 12 });
-  forAll(300, numbers, numbers, (first, second) => {
+  await forAll(300, numbers, numbers, (first, second) => {
     const [one, other] = [first, second].map((values) => {
       const list = new ExactQuantiles();
       for (const value of values) list.add(value);
@@ -28,9 +28,9 @@ test('the quantile of two lists together is that of their values in one', () => 
   });
 });
 
-test('incremental quantiles match those of a sorted array, even after cloning', () => {
+test('incremental quantiles match those of a sorted array, even after cloning', async () => {
   const numbers = fc.array(fc.nat(5000), { maxLength: 1500, size: 'max' });
-  forAll(50, numbers, numbers, (first, second) => {
+  await forAll(50, numbers, numbers, (first, second) => {
     const list = new ExactQuantiles();
     for (const number of first) list.add(number);
     const copy = list.clone();
@@ -232,9 +232,9 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('the metrics sampler keeps a bounded number of evenly spaced samples, and so does its clone', () => {
+test('the metrics sampler keeps a bounded number of evenly spaced samples, and so does its clone', async () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
-  forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
+  await forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
     const sampler = new Sampler();
     for (let n = 1; n <= first; n++) sampler.takeSample({ ...counters, sent: sampler.nextAt });
     const before = sampler.samples;

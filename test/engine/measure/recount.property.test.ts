@@ -21,8 +21,8 @@ function recount(records: readonly OperationRecord[], place: number) {
   return { answered: yes.length, closed: closed.length };
 }
 
-test('outcome counts and availability match a recount of the history', () => {
-  forAll(numbers, (ns) => {
+test('outcome counts and availability match a recount of the history', async () => {
+  await forAll(numbers, (ns) => {
     const history = historyOf(ns);
     const meter = new AvailabilityMeter();
     for (const event of eventsOf(history.records)) {
@@ -49,8 +49,8 @@ test('outcome counts and availability match a recount of the history', () => {
   });
 });
 
-test('latency quantiles are computed from successful operations only', () => {
-  forAll(numbers, (ns) => {
+test('latency quantiles are computed from successful operations only', async () => {
+  await forAll(numbers, (ns) => {
     const records = recordsFrom(ns);
     const { read, write } = latencies(records);
     const ok = records.filter(({ outcome }) => outcome === 'ok');
@@ -104,9 +104,9 @@ function expected(harness: MeasureHarness) {
   return { violations, verdict: checker.verdict(), stale: stale.length };
 }
 
-test('the linearizability verdict, violations and stale read count match values recomputed from the history', () => {
+test('the linearizability verdict, violations and stale read count match values recomputed from the history', async () => {
   let violated = 0;
-  forAll(200, fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
+  await forAll(200, fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
     const harness = new MeasureHarness();
     play(harness, ns);
     const measures = harness.measures();
@@ -155,9 +155,9 @@ test('availability metrics leave out the requests that no system could have answ
   });
 });
 
-test('a cloned metrics collector and its original evolve independently', () => {
+test('a cloned metrics collector and its original evolve independently', async () => {
   const actions = fc.array(fc.nat(100_000), { maxLength: 40, size: 'max' });
-  forAll(100, actions, actions, actions, (before, after, elsewhere) => {
+  await forAll(100, actions, actions, actions, (before, after, elsewhere) => {
     const straight = new MeasureHarness();
     play(straight, [...before, ...after]);
     const harness = new MeasureHarness();

@@ -73,8 +73,8 @@ function recount(simulation: Simulation) {
   };
 }
 
-test('under random faults, the metrics match values recomputed from the history', () => {
-  forAll(30, runs, (shape) => {
+test('under random faults, the metrics match values recomputed from the history', async () => {
+  await forAll(30, runs, (shape) => {
     const simulation = begin(shape);
     simulation.runUntil(9 * SECOND);
     const measures = simulation.measures();
@@ -102,8 +102,8 @@ test('under random faults, the metrics match values recomputed from the history'
   });
 });
 
-test('reading the metrics mid-run or continuing from a clone does not change the results', () => {
-  forAll(10, runs, fc.integer({ min: 1, max: 8 * SECOND }), (shape, at) => {
+test('reading the metrics mid-run or continuing from a clone does not change the results', async () => {
+  await forAll(10, runs, fc.integer({ min: 1, max: 8 * SECOND }), (shape, at) => {
     const straight = begin(shape);
     straight.runUntil(9 * SECOND);
     const halting = begin(shape);

@@ -8,10 +8,10 @@ import { readerOf } from '../../../src/engine/measure/violation-subject.ts';
 import { historyOf } from '../history/history-records.ts';
 import { forAll } from '../../for-all.ts';
 
-test('every violation, except a read of a never-written value, is traced to an operation that missed a write', () => {
+test('every violation, except a read of a never-written value, is traced to an operation that missed a write', async () => {
   const counts = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
-  forAll(1000, numbers, (ns) => {
+  await forAll(1000, numbers, (ns) => {
     const history = historyOf(ns);
     const checker = new LinearizabilityChecker();
     for (const event of eventsOf(history.records)) {

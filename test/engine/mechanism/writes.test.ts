@@ -282,22 +282,22 @@ describe('the writes of every replica', () => {
       }
     });
 
-  it('agree with the logs, the stores, the outcomes and the lost writes, whatever the faults', () => {
+  it('agree with the logs, the stores, the outcomes and the lost writes, whatever the faults', async () => {
     const met = new Set<string | undefined>();
     // This seed is known to meet every state, which a fresh one need not.
-    fc.assert(agree(met), { seed: 1, numRuns: 20 });
+    await fc.assert(agree(met), { seed: 1, numRuns: 20 });
     expect([...met]).toEqual(
       expect.arrayContaining(['confirmed', 'waiting', 'discarded', 'applied', 'lost', 'elected']),
     );
   });
 
-  it('agree with them in runs of a fresh seed @prove', () => {
-    fc.assert(agree(), { numRuns: 100 });
+  it('agree with them in runs of a fresh seed @prove', async () => {
+    await fc.assert(agree(), { numRuns: 100 });
   });
 
-  it('stand on the side of each fault on which they arrived, or are marked as copied later', () => {
+  it('stand on the side of each fault on which they arrived, or are marked as copied later', async () => {
     const late = new Set<Mode | undefined>();
-    fc.assert(
+    await fc.assert(
       fc.property(racedFaults, (run) => {
         const { simulation, witness } = witnessed(run);
         const read = readerOf();

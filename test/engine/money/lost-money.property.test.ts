@@ -33,7 +33,7 @@ function played(planned: readonly Intervention[], settings: Run['settings'] = []
   return { balance: balances[0]!, causes: lost.map(({ cause }) => cause) };
 }
 
-test('an acknowledged payment affects the final balance if and only if it is not reported as lost', () => {
+test('an acknowledged payment affects the final balance if and only if it is not reported as lost', async () => {
   const ids = (all: readonly { id: string }[]) => fc.constantFrom(...all.map(({ id }) => id));
   // Cluster the times just after whole seconds, so that several payments often interact within one partition.
   const moment = fc
@@ -61,7 +61,7 @@ test('an acknowledged payment affects the final balance if and only if it is not
       losses += played(planned, numbers, seed)?.causes.length ?? 0;
     },
   );
-  fc.assert(check, { numRuns: 60 });
+  await fc.assert(check, { numRuns: 60 });
   expect(losses).toBeGreaterThan(20);
 });
 

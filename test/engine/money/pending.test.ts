@@ -231,14 +231,14 @@ const trouble = fc
     ][kind] as Intervention[];
   });
 
-test('under random faults, balances plus money in transit are conserved at all times', () => {
+test('under random faults, balances plus money in transit are conserved at all times', async () => {
   const flow = fc.constantFrom('payments', 'saga', 'two-phase');
   const friends = Object.keys(ADDRESS) as Friend[];
   const pays = [3, 5, 7, 9, 11, 13].map((time, i) =>
     pay(time, friends[i % 3], friends[(i + 1) % 3]),
   );
   const someTroubles = fc.array(trouble, { minLength: 2, maxLength: 6 });
-  forAll(sized(6, 300), flow, someTroubles, (kind, troubles) => {
+  await forAll(sized(6, 300), flow, someTroubles, (kind, troubles) => {
     const interventions = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
     const run = begun(interventions, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
     for (let now = s(1); now <= s(60); now += s(0.05)) {

@@ -142,8 +142,8 @@ function agree(found: readonly (number | null)[], model: readonly (number | null
   });
 }
 
-test('for a consistency level that needs k replicas, latency is the round trip to the k-th nearest replica', () => {
-  fc.assert(
+test('for a consistency level that needs k replicas, latency is the round trip to the k-th nearest replica', async () => {
+  await fc.assert(
     fc.property(country, level, fc.subarray([...PAIRS]), (drawn, level, apart) => {
       const cut = pairsOf(drawn)
         .filter((pair) => apart.includes(pair))

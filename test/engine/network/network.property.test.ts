@@ -301,7 +301,7 @@ function expectedFate(sentAt: number, cuts: readonly CutTime[]): string {
   return `${sentAt + 2000} delivered over 0 1`;
 }
 
-test('under random cuts and heals, each message’s outcome matches the reference model', () => {
+test('under random cuts and heals, each message’s outcome matches the reference model', async () => {
   const odd = fc.integer({ min: 0, max: 5000 }).map((x) => 2 * x + 1);
   const fibreCuts = (fibre: number): fc.Arbitrary<CutTime[]> =>
     fc.uniqueArray(odd, { maxLength: 8 }).chain((times) => {
@@ -322,7 +322,7 @@ test('under random cuts and heals, each message’s outcome matches the referenc
     fc.integer({ min: 1, max: 5000 }).map((x) => 2 * x),
     { minLength: 1, maxLength: 20 },
   );
-  forAll(300, sends, fibreCuts(0), fibreCuts(1), (instants, first, second) => {
+  await forAll(300, sends, fibreCuts(0), fibreCuts(1), (instants, first, second) => {
     const cuts = [...first, ...second];
     const interventions = cuts.flatMap(({ fibre, from, until, where }) => [
       cut(from, fibre, where),
@@ -334,7 +334,7 @@ test('under random cuts and heals, each message’s outcome matches the referenc
   });
 });
 
-test('under random networks and cuts, each message follows a connected path of links until it is delivered or dropped', () => {
+test('under random networks and cuts, each message follows a connected path of links until it is delivered or dropped', async () => {
   const cases = fc.record({
     extra: fc.array(fc.tuple(fc.nat(4), fc.nat(4), fc.integer({ min: 1, max: 9000 })), {
       maxLength: 6,
@@ -346,7 +346,7 @@ test('under random networks and cuts, each message follows a connected path of l
     ),
     delay: fc.nat(10_000),
   });
-  forAll(200, cases, ({ extra, ring, changes, delay }) => {
+  await forAll(200, cases, ({ extra, ring, changes, delay }) => {
     const fibres: [number, number, number, number][] = [
       ...ring.map((micros, i): [number, number, number, number] => [i, (i + 1) % 5, micros, 0.05]),
       ...extra

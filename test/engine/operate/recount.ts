@@ -238,7 +238,9 @@ export function recount(run: Run, until: number, limits: Thresholds) {
   let era = 0;
   const eras: Observer = {
     clone: () => eras,
-    switched: (_now, _service, to) => void (to && era++),
+    switched: (_now, _service, to) => {
+      if (to) era++;
+    },
   };
   const simulation: Simulation = createSimulation(run, {
     chronicle: false,

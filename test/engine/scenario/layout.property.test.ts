@@ -59,8 +59,8 @@ const requestsOf = ({ history, scenario }) =>
     scenario.sites[place].id,
   ]);
 
-test('every layout gets the same requests, and answers those whose side has the replicas that the mode needs', () => {
-  fc.assert(
+test('every layout gets the same requests, and answers those whose side has the replicas that the mode needs', async () => {
+  await fc.assert(
     fc.property(cases, (drawn) => {
       const simulation = simulated(runOf(drawn), END);
       const usual = simulated(onLayout(null, runOf(drawn)), END);
@@ -78,8 +78,8 @@ test('every layout gets the same requests, and answers those whose side has the 
   );
 });
 
-test('each row, measured in two goes, equals the run that its link opens', () => {
-  fc.assert(
+test('each row, measured in two goes, equals the run that its link opens', async () => {
+  await fc.assert(
     fc.property(cases, (drawn) => {
       const run = runOf(drawn);
       const runs = offeredLayouts(valueOf(replicaLayoutOf(run))).map(

@@ -32,10 +32,10 @@ describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
     );
   });
 
-  test('a clone taken at any time ends with the same trace hash, history and metrics as the original', () => {
+  test('a clone taken at any time ends with the same trace hash, history and metrics as the original', async () => {
     const straight = createSimulation(crowd(mode, 5), { notes: true });
     const forks: Simulation[] = [];
-    assert(
+    await assert(
       property(integer({ min: 1, max: 2_000_000 }), (step) => {
         const at = straight.now + step;
         if (at >= END) return;
@@ -55,9 +55,9 @@ describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
     }
   });
 
-  test('the hash does not depend on the step sizes passed to runUntil', () => {
+  test('the hash does not depend on the step sizes passed to runUntil', async () => {
     const hash = ended(createSimulation(crowd(mode, 6)), 15 * SECOND);
-    assert(
+    await assert(
       property(array(integer({ min: 1, max: 400_000 }), { minLength: 40 }), (steps) => {
         const simulation = createSimulation(crowd(mode, 6));
         for (const step of steps) simulation.runUntil(Math.min(simulation.now + step, 15 * SECOND));

@@ -213,8 +213,8 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
 );
 const schedules = fc.array(anything, { minLength: 4, maxLength: 14 });
 
-test('a run with random faults ends with the same hash when it is cloned, and when it is replayed from its share link', () => {
-  forAll(
+test('a run with random faults ends with the same hash when it is cloned, and when it is replayed from its share link', async () => {
+  await forAll(
     RUNS,
     fc.constantFrom(...MODES),
     schedules,
@@ -239,8 +239,8 @@ test('a run with random faults ends with the same hash when it is cloned, and wh
   );
 });
 
-test('Raft stays linearizable under random faults', () => {
-  forAll(RUNS * 3, schedules, fc.nat(1000), (interventions, seed) => {
+test('Raft stays linearizable under random faults', async () => {
+  await forAll(RUNS * 3, schedules, fc.nat(1000), (interventions, seed) => {
     const ordered = interventions.toSorted((a, b) => a.at - b.at);
     const simulation = simulated(run('cp', ordered, seed), 18 * SECOND);
     expect(simulation.measures().verdict).not.toBe('violated');

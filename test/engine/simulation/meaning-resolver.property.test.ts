@@ -115,7 +115,9 @@ function stopsPassed(run: Run, time: number, paidAt: number): string[] {
           if (index >= 0 || protocol.held(state, 'wallet').id === id) holders.add(slot);
           if (index >= 0 && protocol.facts(state).commitIndex >= index) replies.add(id);
         },
-        responded: (_, __, id, { outcome }) => void (outcome === 'ok' && replies.add(id)),
+        responded: (_, __, id, { outcome }) => {
+          if (outcome === 'ok') replies.add(id);
+        },
       },
     ],
   });
@@ -174,9 +176,9 @@ const RUNS = sized(25, 1500);
 test(
   'a replay with one change keeps what each fault meant, or says what differs',
   { timeout: RUNS * 4000 },
-  () => {
+  async () => {
     const met = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(plays, (play) => {
         const { host, run, wasRepaired, end } = played(play);
         const linked = throughLink(run);
@@ -200,8 +202,8 @@ test(
 test(
   'every row of layouts has the figures of the dashboard after pressing it',
   { timeout: RUNS * 2000 },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(plays, (play) => {
         const { run, end } = played(play);
         const runs = layoutsOf(throughLink(run));

@@ -37,11 +37,11 @@ function wrongAccounts(simulation: Simulation): string[] {
   });
 }
 
-test('under random mode switches and faults, every acknowledged payment is either kept or reported as lost', () => {
+test('under random mode switches and faults, every acknowledged payment is either kept or reported as lost', async () => {
   const switches = fc.array(fc.tuple(mode, time), { minLength: 1, maxLength: 3 });
   const payments = fc.array(time, { minLength: PAYMENTS, maxLength: PAYMENTS });
   const seeds = fc.integer({ min: 1, max: 1_000_000 });
-  forAll(RUNS, seeds, mode, switches, payments, faults, (...drawn) => {
+  await forAll(RUNS, seeds, mode, switches, payments, faults, (...drawn) => {
     const [seed, first, turns, times, broken] = drawn;
     const acts = [
       ...times.map((at, i) => pay(at, i % 2 === 0 ? 'ravi' : 'asha', 2 ** i)),

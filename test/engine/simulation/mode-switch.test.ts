@@ -278,9 +278,9 @@ const someRun = fc.record({
 });
 
 describe('switching the consistency mode mid-run', () => {
-  test('the trace hash is the same whether the switch is scripted in advance or applied live to a clone', () => {
+  test('the trace hash is the same whether the switch is scripted in advance or applied live to a clone', async () => {
     const moment = fc.integer({ min: ms(500), max: ms(6500) });
-    forAll(25, someRun, moment, ({ seed, mode, switches, faults }, at) => {
+    await forAll(25, someRun, moment, ({ seed, mode, switches, faults }, at) => {
       const payments = [1100, 2100, 3100, 4100, 5100].flatMap((time) => [
         pay(ms(time), 'asha', 10),
         pay(ms(time) + 500, 'ravi', 20),

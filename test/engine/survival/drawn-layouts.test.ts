@@ -115,9 +115,9 @@ const COUNTER = {
 };
 
 test.each(
-  fc
-    .sample(layouts, { numRuns: sized(3, 208), seed: 7, unbiased: true })
-    .map((one, i) => [i, one] as const),
+  (await fc.sample(layouts, { numRuns: sized(3, 208), seed: 7, plugins: [fc.unbiased()] })).map(
+    (one, i) => [i, one] as const,
+  ),
 )(
   'arithmetic predicts what layout %i survives, and both commands give it one verdict and one cure',
   { timeout: 600_000 },
@@ -166,9 +166,9 @@ const DEADLINE_MS = 500;
 const INTERVAL_MS = 340;
 
 test.each(
-  fc
-    .sample(uneven, { numRuns: sized(2, 60), seed: 11, unbiased: true })
-    .map((one, i) => [i, ...one] as const),
+  (await fc.sample(uneven, { numRuns: sized(2, 60), seed: 11, plugins: [fc.unbiased()] })).map(
+    (one, i) => [i, ...one] as const,
+  ),
 )(
   'arithmetic predicts each site’s outcome, the worst case, RPO and RTO of layout %i with uneven traffic',
   { timeout: 600_000 },

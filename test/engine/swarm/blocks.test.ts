@@ -108,7 +108,9 @@ test('random longest-chain runs detect a faulty miner that includes a payment in
 
 test('random longest-chain runs detect a faulty miner that switches to a shorter chain', () => {
   let steps = 0;
-  plantInMiner(({ chain }) => void (++steps === 500 && chain.splice(-2)));
+  plantInMiner(({ chain }) => {
+    if (++steps === 500) chain.splice(-2);
+  });
   expect(isFound('longest-chain', 'longer-chains-only')).toBe(true);
 });
 

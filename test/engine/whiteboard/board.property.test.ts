@@ -81,8 +81,8 @@ function drawn(start: Board, picks: Choices): Board {
 }
 
 describe.each(MODES)('over drawn actions under %s', (mode) => {
-  test('the link replays with the same hash, nothing else happens, and no message crosses a cut', () => {
-    forAll(RUNS, settings, choices, (given, picks) => {
+  test('the link replays with the same hash, nothing else happens, and no message crosses a cut', async () => {
+    await forAll(RUNS, settings, choices, (given, picks) => {
       const board = drawn(emptyBoard({ ...given, mode }), picks);
       const link = decodeLink(linkTo({ run: board.run, until: board.simulation.now })!);
       if (!link.ok) throw new Error(link.problem.kind);
@@ -113,8 +113,8 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
     });
   }, 600_000);
 
-  test('Undo, which asks for the earlier settings and actions, restores the board after any press', () => {
-    forAll(RUNS, settings, settings, choices, fc.nat(), (given, changes, picks, pick) => {
+  test('Undo, which asks for the earlier settings and actions, restores the board after any press', async () => {
+    await forAll(RUNS, settings, settings, choices, fc.nat(), (given, changes, picks, pick) => {
       const { run } = drawn(emptyBoard({ ...given, mode }), picks.slice(0, 30));
       const viewOf = createBoardViewer();
       const [before] = viewOf({ source: { run } });
@@ -132,8 +132,8 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
     });
   }, 600_000);
 
-  test('after a change of settings or of mode, each action is applied or counted as skipped', () => {
-    forAll(
+  test('after a change of settings or of mode, each action is applied or counted as skipped', async () => {
+    await forAll(
       RUNS,
       settings,
       settings,
@@ -158,8 +158,8 @@ test.each<[string, Partial<BoardSettings>]>([
   ['Paxos', { mode: 'tunable', serial: true }],
 ])(
   '%s is never violated',
-  (_, safe) => {
-    forAll(RUNS, settings, choices, (given, picks) => {
+  async (_, safe) => {
+    await forAll(RUNS, settings, choices, (given, picks) => {
       const { consistency } = boardVerdicts(drawn(emptyBoard({ ...given, ...safe }), picks));
       expect(consistency).toMatchObject({ isLinearizable: true, session: null, lostWrites: [] });
     });

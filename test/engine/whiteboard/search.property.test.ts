@@ -127,8 +127,8 @@ function reducedHistories(search: Drawn, maxSteps: number): Set<string> {
 
 test.each(CASES)(
   'under %s, the reduced search reaches the same histories as a plain one',
-  (_, protocol) => {
-    forAll(sized(3, 25), searches(protocol), (search) => {
+  async (_, protocol) => {
+    await forAll(sized(3, 25), searches(protocol), (search) => {
       const { steps, found } = plainly(search, historiesIn);
       expect(reducedHistories(search, steps)).toEqual(found);
     });
@@ -150,12 +150,12 @@ test('with two concurrent writers, either timestamp can win, as in a plain searc
 // A plain search reaches only a few steps. Long walks show that a looked-up transition is right in other states too.
 test.each(CASES)(
   'under %s, looked-up transitions lead where the simulator does',
-  (_, protocol) => {
+  async (_, protocol) => {
     const walks = fc.array(fc.array(fc.noBias(fc.nat(1000)), { minLength: 30, maxLength: 30 }), {
       minLength: sized(25, 150),
       maxLength: sized(25, 150),
     });
-    forAll(sized(4, 25), searches(protocol), fc.noShrink(walks), (search, choices) => {
+    await forAll(sized(4, 25), searches(protocol), fc.noShrink(walks), (search, choices) => {
       const { stage, space } = spaceOf(search);
       const historyById = new Map<number, string>();
       for (const walk of choices) {
@@ -185,8 +185,8 @@ test.each(CASES)(
 
 test.each(CASES.slice(0, 4))(
   'under %s, a goal is met in as few steps as a plain search needs',
-  (_, protocol) => {
-    forAll(sized(2, 20), searches(protocol), (search) => {
+  async (_, protocol) => {
+    await forAll(sized(2, 20), searches(protocol), (search) => {
       const { steps, found } = plainly(
         search,
         (stories) => {

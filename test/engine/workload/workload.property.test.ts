@@ -272,13 +272,13 @@ test('a request made while the client is busy is dropped, but still uses up an o
   ]);
 });
 
-test('a client has at most one operation in flight, under any requests and replies', () => {
+test('a client has at most one operation in flight, under any requests and replies', async () => {
   const outcomes = ['ok', 'declined', 'failed', 'unknown'] as const;
   const answers = fc.array(fc.record({ after: fc.nat(600_000), outcome: fc.nat(4) }), {
     minLength: 1,
     maxLength: 20,
   });
-  forAll(answers, fc.array(fc.nat(5_000_000), { maxLength: 10 }), (list, acts) => {
+  await forAll(answers, fc.array(fc.nat(5_000_000), { maxLength: 10 }), (list, acts) => {
     let turn = 0;
     const harness = new ClientHarness([{ ...CLIENT, retries: 2, workload: CROWD }], () => {
       const { after, outcome } = list[turn++ % list.length]!;

@@ -158,7 +158,11 @@ test('each compared run shows a progress bar while it catches up with the main r
 
 test('with background traffic, each of three runs is redrawn about twice a second, in a frame of its own', async () => {
   let commits = 0;
-  const ui = await compared({ onCommit: () => void commits++ });
+  const ui = await compared({
+    onCommit: () => {
+      commits++;
+    },
+  });
   act(() => ui.actions.setScenarioField('crowd.size', 12));
   ui.until(({ summary }) => summary.operations.length > 20);
   const apps = [ui.harness.app, ...ui.harness.app.comparedApps()];

@@ -111,8 +111,8 @@ describe.each(contexts)(
 const somePairs = fc.subarray(PAIRS);
 
 describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
-  it('when blocked pairs are grouped for display, each pair appears exactly once', () => {
-    forAll(somePairs, (pairs) => {
+  it('when blocked pairs are grouped for display, each pair appears exactly once', async () => {
+    await forAll(somePairs, (pairs) => {
       const key = ([a, b]: DirectedHostPair): string => `${a} ${b}`;
       const found = groupHostPairs(pairs, HOSTS).flat().map(key);
       expect(found.toSorted()).toEqual(pairs.map(key).toSorted());
@@ -131,8 +131,8 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
     expect(groupHostPairs(PAIR_SETS[2]!, HOSTS)).toHaveLength(1);
   });
 
-  it('a host is classed as unable to send (or receive) exactly when all its outgoing (or incoming) traffic is blocked', () => {
-    forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
+  it('a host is classed as unable to send (or receive) exactly when all its outgoing (or incoming) traffic is blocked', async () => {
+    await forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
       const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
       const network = { faults, groups: [] };
       const heard = allFrom(host, HOSTS).some(
@@ -148,9 +148,9 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
   });
 });
 
-it('`settingOf` parses a `set` intervention’s path into the setting and the link or host that it applies to', () => {
+it('`settingOf` parses a `set` intervention’s path into the setting and the link or host that it applies to', async () => {
   const fraction = fc.double({ min: 0, max: 1, noNaN: true });
-  forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
+  await forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
     const intervention = setIntervention(what, 'harbour', value);
     if (intervention.kind !== 'set') throw new Error('no setting');
     expect(settingOf(intervention.path)).toEqual({ what, id: 'harbour' });
@@ -159,14 +159,14 @@ it('`settingOf` parses a `set` intervention’s path into the setting and the li
   });
 });
 
-it('the draggable storm (an area of packet loss) affects exactly the links within its radius', () => {
+it('the draggable storm (an area of packet loss) affects exactly the links within its radius', async () => {
   const signs = HOSTS.map((host) => ({ host, name: host, shortName: host, value: '600' }));
   const layout = layOut(MUMBAI, { width: 704, height: 659 }, signs, 'wide');
   const at = fc.record({
     x: fc.double({ min: 0, max: 704, noNaN: true }),
     y: fc.double({ min: 0, max: 659, noNaN: true }),
   });
-  forAll(at, fc.integer({ min: 10, max: 200 }), (middle, radius) => {
+  await forAll(at, fc.integer({ min: 10, max: 200 }), (middle, radius) => {
     const under = fibresUnder(layout, middle, radius);
     for (const { fibre, points } of layout.cables) {
       const nearest = Math.min(...points.map((point) => distance(point, middle)));

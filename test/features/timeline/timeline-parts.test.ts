@@ -26,9 +26,9 @@ test('on a five-minute timeline with idle time collapsed, user actions less than
   expect(x(acts[2]!) - x(acts[0]!)).toBeLessThan(0.2);
 });
 
-test('the timeline scale that collapses idle time is monotonic and invertible', () => {
+test('the timeline scale that collapses idle time is monotonic and invertible', async () => {
   const moments = fc.array(fc.integer({ min: 1, max: SPAN }), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(moments, moments, (acts, happened) => {
       const scale = foldedScale(SPAN, acts);
       const ascending = happened.toSorted((a, b) => a - b);

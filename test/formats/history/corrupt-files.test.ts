@@ -87,9 +87,9 @@ function expectAnswer(record: ReadRecord): void {
   }
 }
 
-test('reading a corrupt history file gives the same well-formed result for any chunk size', () => {
+test('reading a corrupt history file gives the same well-formed result for any chunk size', async () => {
   let refused = 0;
-  forAll(FILES, damaged, fc.integer({ min: 1, max: 200 }), (text, piece) => {
+  await forAll(FILES, damaged, fc.integer({ min: 1, max: 200 }), (text, piece) => {
     const records = read(text, {}, piece);
     expect(records.length).toBeGreaterThan(0);
     expect(records).toEqual(read(text));
@@ -101,9 +101,9 @@ test('reading a corrupt history file gives the same well-formed result for any c
 
 test.each(['jsonl', 'edn'] as const)(
   'a truncated %s history file is rejected instead of being partly checked',
-  (format) => {
+  async (format) => {
     const fraction = fc.double({ min: 0, max: 1, noNaN: true });
-    forAll(FILES / 5, historyArbitrary, fraction, (history, share) => {
+    await forAll(FILES / 5, historyArbitrary, fraction, (history, share) => {
       const whole = writeHistories([history], format).trimEnd();
       const text = whole.slice(0, Math.floor(share * (whole.length - 1)));
       expect([read(text).at(-1)!.kind, text]).toEqual(['broken', text]);

@@ -76,9 +76,9 @@ describe('the counts agree with a plain recount', () => {
   });
   const runs = { numRuns: sized(300, 5000) };
 
-  test('over drawn histories of a set, and so do the lanes', () => {
+  test('over drawn histories of a set, and so do the lanes', async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(
         drawn,
         fc.uniqueArray(fc.nat(11), { size: 'max', maxLength: 12 }),
@@ -131,9 +131,9 @@ describe('the counts agree with a plain recount', () => {
     expect(seen.size).toBe(3);
   });
 
-  test('over drawn histories of a register, which is never linearizable with a stale read', () => {
+  test('over drawn histories of a register, which is never linearizable with a stale read', async () => {
     let found = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, (all) => {
         const operations = all.map(({ isRead, picks, type, ...one }, at) => ({
           f: isRead ? 'read' : 'write',

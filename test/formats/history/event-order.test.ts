@@ -252,13 +252,13 @@ test.each<[string, (history: RecordedHistory) => string[], typeof asFile]>([
   ['EDN with a header', ednLines, asFile],
   ['an EDN list', (history) => ednLines(history).slice(1), inList],
   ['an excerpt in EDN', (history) => ednLines(history).slice(4), asFile],
-])('shuffling the lines of %s changes no verdict', (_, linesIn, fileOf) => {
+])('shuffling the lines of %s changes no verdict', async (_, linesIn, fileOf) => {
   const seen = new Set<string>();
   const shuffled = histories.chain((history) => {
     const lines = linesIn(history);
     return fc.tuple(fc.constant(history), fc.shuffledSubarray(lines, { minLength: lines.length }));
   });
-  forAll(sized(120, 5000), shuffled, fc.boolean(), ([history, lines], isNamed) => {
+  await forAll(sized(120, 5000), shuffled, fc.boolean(), ([history, lines], isNamed) => {
     const options = isNamed ? { model: history.model, init: history.init } : {};
     const verdictsOf = (all: readonly string[]) =>
       read(fileOf(all), options).map((one) => recordVerdict(judgeRecord(one, { maxSteps: 5000 })));

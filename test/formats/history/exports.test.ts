@@ -76,7 +76,7 @@ const SAMPLE = sample(
 
 test.each(SAMPLE)(
   'checking a run’s exported history gives the same verdict as checking the run live: %s',
-  (_, run, { fibres }) => {
+  async (_, run, { fibres }) => {
     const faults = fc.record({
       seed: fc.nat(1_000_000),
       cut: fc.subarray(
@@ -86,7 +86,7 @@ test.each(SAMPLE)(
       at: fc.integer({ min: SECOND, max: 2 * SECOND }),
       lasts: fc.integer({ min: SECOND / 2, max: 2 * SECOND }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(faults, ({ seed, cut, at, lasts }) => {
         const interventions = partition(cut, at, at + lasts);
         const until = sized(5 * SECOND, 60 * SECOND);

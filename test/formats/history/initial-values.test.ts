@@ -46,7 +46,7 @@ function record(init: number, acts: readonly ClientStep[]): unknown[] {
   return rows;
 }
 
-test('a linearizable register history passes without a declared initial value, or asks for it if that value is written again', () => {
+test('a linearizable register history passes without a declared initial value, or asks for it if that value is written again', async () => {
   const value = fc.nat(3);
   const act = fc.tuple(
     fc.nat(2),
@@ -55,7 +55,7 @@ test('a linearizable register history passes without a declared initial value, o
     value,
     fc.boolean(),
   );
-  forAll(RUNS, value, fc.array(act, { minLength: 1, maxLength: 60 }), (init, acts) => {
+  await forAll(RUNS, value, fc.array(act, { minLength: 1, maxLength: 60 }), (init, acts) => {
     const text = JSON.stringify({ id: 'a', events: record(init, acts) });
     const isTested = /"ok","(read|cas)"/.test(text) || !text.includes('"read"');
     const verdict = text.includes('"ok"') && isTested ? 'ok' : 'unknown';

@@ -118,28 +118,34 @@ const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
 
 test.each(FORMATS)(
   'in a history written as %s, an unusual reply status never causes a wrong pass, or a wrong violation without a warning',
-  (name, changes, write) => {
+  async (name, changes, write) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 120, size: 'max' });
     const found = new Set<string>();
-    forAll(RUNS, numbers, fc.nat(), fc.constantFrom(...changes), (ns, which, [fields, meaning]) => {
-      const { events } = recordedFrom('kv-append', ns, { lies: 15 });
-      const answers = [...events.keys()].filter((at) => events[at]!.type === 'ok');
-      fc.pre(answers.length > 1);
-      const changed = answers[which % answers.length]!;
-      const meant = events.with(changed, { ...events[changed]!, type: meaning });
-      const right = isLinearizablePlain('kv-append', '', meant) ? 'ok' : 'violated';
-      const records = read(write(events, changed, fields)).map((one) => judgeRecord(one));
-      expect(records).toHaveLength(1);
-      const [record] = records;
-      if (record?.kind !== 'history') found.add('refused');
-      else if (record.warnings.length > 0) {
-        if (record.judgement.verdict === 'ok') expect(right).toBe('ok');
-        found.add('warned');
-      } else {
-        expect(record.judgement.verdict).toBe(right);
-        found.add(right);
-      }
-    });
+    await forAll(
+      RUNS,
+      numbers,
+      fc.nat(),
+      fc.constantFrom(...changes),
+      (ns, which, [fields, meaning]) => {
+        const { events } = recordedFrom('kv-append', ns, { lies: 15 });
+        const answers = [...events.keys()].filter((at) => events[at]!.type === 'ok');
+        fc.pre(answers.length > 1);
+        const changed = answers[which % answers.length]!;
+        const meant = events.with(changed, { ...events[changed]!, type: meaning });
+        const right = isLinearizablePlain('kv-append', '', meant) ? 'ok' : 'violated';
+        const records = read(write(events, changed, fields)).map((one) => judgeRecord(one));
+        expect(records).toHaveLength(1);
+        const [record] = records;
+        if (record?.kind !== 'history') found.add('refused');
+        else if (record.warnings.length > 0) {
+          if (record.judgement.verdict === 'ok') expect(right).toBe('ok');
+          found.add('warned');
+        } else {
+          expect(record.judgement.verdict).toBe(right);
+          found.add(right);
+        }
+      },
+    );
     // Every format must produce warnings and both verdicts. Porcupine's `Input` field is never read for a status, so
     // that format need only produce warnings.
     expect([...found]).toEqual(

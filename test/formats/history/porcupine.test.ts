@@ -157,7 +157,7 @@ test.each([
   expect(record?.kind === 'broken' && recordProblemText(en, record.problem)).toContain(message);
 });
 
-test('the checker agrees with a brute-force search on histories of MIT course 6.5840’s versioned key-value store', () => {
+test('the checker agrees with a brute-force search on histories of MIT course 6.5840’s versioned key-value store', async () => {
   const step = fc.record({
     isPut: fc.boolean(),
     value: fc.constantFrom('a', 'b'),
@@ -184,7 +184,7 @@ test('the checker agrees with a brute-force search on histories of MIT course 6.
     isPut ? err !== 'ErrNoKey' || version > 0 : err === 'ErrNoKey' || (err === 'OK' && version > 0);
   const verdicts = new Set<string>();
   const sensibleSteps = fc.array(step.filter(isSensible), { minLength: 1, maxLength: 5 });
-  forAll(sized(2000, 30_000), sensibleSteps, (steps) => {
+  await forAll(sized(2000, 30_000), sensibleSteps, (steps) => {
     fc.pre(steps.some(({ err }) => err !== 'ErrMaybe'));
     const lines = steps.map(({ isPut, value, version, err, call, lasts }, ClientId) => {
       const [some, none] = [

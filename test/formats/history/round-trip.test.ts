@@ -7,9 +7,9 @@ import { sized } from '../../tiers.ts';
 
 const RUNS = sized(500, 5_000);
 
-test.each(['jsonl', 'edn'] as const)('histories round-trip through %s', (format) => {
+test.each(['jsonl', 'edn'] as const)('histories round-trip through %s', async (format) => {
   const someHistories = fc.array(historyArbitrary, { minLength: 1, maxLength: 3 });
-  forAll(RUNS, someHistories, fc.integer({ min: 1, max: 5_000 }), (histories, piece) => {
+  await forAll(RUNS, someHistories, fc.integer({ min: 1, max: 5_000 }), (histories, piece) => {
     const text = writeHistories(histories, format);
     const records = read(text, {}, piece);
     expect(records.map((record) => (record.kind === 'history' ? record.history : record))).toEqual(

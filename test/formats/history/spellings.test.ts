@@ -45,21 +45,22 @@ const FORMS: ((all: Operations) => unknown[])[] = [
   (all) => [[eventsOf(all)]],
 ];
 
-const gaps = fc.infiniteStream(
+const gaps = fc.iterator(
   fc.oneof(
     { arbitrary: fc.constant(''), weight: 4 },
     fc.constantFrom(' ', '\t', '\n', '\n', '\r\n', '\r', '\n\n  '),
   ),
+  { minLength: Infinity },
 );
 
-test('a JSON history gets one verdict, however its lines are broken and its text is chunked', () => {
+test('a JSON history gets one verdict, however its lines are broken and its text is chunked', async () => {
   const drawn = [
     operations,
     fc.constantFrom(...FORMS),
     gaps,
     fc.integer({ min: 1, max: 400 }),
   ] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(...drawn, (rest, form, gap, piece) => {
       const all = [{ process: 0, f: 'write', value: 1 } as const, ...rest];
       const isLinearizable = all.every(

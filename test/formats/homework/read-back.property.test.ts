@@ -45,11 +45,11 @@ function ownTask(wordCount: number, textAt: (at: number) => string): HomeworkTas
   return { source: lesson.value, step: 0 };
 }
 
-test('a teacher’s own task gets no link, or a link and a file that read back equal', () => {
+test('a teacher’s own task gets no link, or a link and a file that read back equal', async () => {
   const { words: most, text: length } = LESSON_LIMITS;
   const outcomes = new Set<boolean>();
   const unit = fc.oneof(anyText, fc.constantFrom('क', 'a'));
-  forAll(sized(30, 500), fc.constantFrom(1, 100, 150, most), unit, (wordCount, text) => {
+  await forAll(sized(30, 500), fc.constantFrom(1, 100, 150, most), unit, (wordCount, text) => {
     const task = ownTask(wordCount, () => text.repeat(length / text.length));
     const address = taskAddress(task);
     outcomes.add(address === null);
@@ -69,9 +69,9 @@ const student = fc.tuple(
   fc.constantFrom('https://example.org/#1.AAAAAAAA', '', 'not done'),
 );
 
-test('saved grades read back with the same students and answers, or are refused past the limit', () => {
+test('saved grades read back with the same students and answers, or are refused past the limit', async () => {
   const { columns } = SUBMISSION_LIMITS;
-  forAll(
+  await forAll(
     sized(100, 2000),
     fc.array(student, { maxLength: 5 }),
     fc.constantFrom(null, 'Name', 'Seat', 'Roll No'),

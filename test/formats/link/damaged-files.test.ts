@@ -122,7 +122,7 @@ const inOneField: fc.Arbitrary<Damaged> = fc
 const related = (a: string, b: string): boolean =>
   `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
-test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error for each rejected file names the bad field`, () => {
+test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error for each rejected file names the bad field`, async () => {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
   harness.until(({ summary }) => summary.time > 0);
@@ -130,7 +130,7 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
   harness.frame();
   const before = harness.state();
   let refusals = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(inBytes, inOneField), ({ text, at }) => {
       const opened = openText(text);
       if (opened.ok) {
@@ -168,8 +168,8 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
 });
 
 describe('the list of all validation problems in a draft scenario', () => {
-  test('is empty exactly when the scenario parses, and otherwise includes the parser’s error', () => {
-    fc.assert(
+  test('is empty exactly when the scenario parses, and otherwise includes the parser’s error', async () => {
+    await fc.assert(
       fc.property(inOneField, ({ text }) => {
         const data: unknown = JSON.parse(text);
         const all = scenarioProblems(data);

@@ -217,8 +217,8 @@ test('operations and their fields keep the positions by which links name them: a
 });
 
 describe('encoding and decoding a share link', () => {
-  test('any content is decoded exactly as it was encoded', () => {
-    forAll(200, link, (value) => {
+  test('any content is decoded exactly as it was encoded', async () => {
+    await forAll(200, link, (value) => {
       expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
     });
   });
@@ -234,10 +234,10 @@ describe('encoding and decoding a share link', () => {
     }
   });
 
-  test('for a built-in scenario, the link fits in 240 characters with 5 user actions, and in 2,000 with 20', () => {
+  test('for a built-in scenario, the link fits in 240 characters with 5 user actions, and in 2,000 with 20', async () => {
     expect(encoded(busy(5)).length).toBeLessThanOrEqual(240);
     expect(encoded(busy(20)).length).toBeLessThanOrEqual(2000);
-    const worst = fc.sample(fc.array(intervention, { minLength: 20, maxLength: 20 }), {
+    const worst = await fc.sample(fc.array(intervention, { minLength: 20, maxLength: 20 }), {
       numRuns: 50,
       seed: 4,
     });
@@ -398,7 +398,7 @@ describe('decoding a corrupt share link', () => {
   });
 
   const DAMAGED = sized(1_000, 10_000);
-  test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run`, () => {
+  test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run`, async () => {
     const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.#% é';
     const damage = fc.array(
       fc.record({
@@ -409,7 +409,7 @@ describe('decoding a corrupt share link', () => {
       { minLength: 1, maxLength: 4 },
     );
     let problems = 0;
-    forAll(DAMAGED, link, damage, (value, corruptions) => {
+    await forAll(DAMAGED, link, damage, (value, corruptions) => {
       let text = encoded(value);
       for (const { how, where, letter } of corruptions) {
         const at = Math.floor(where * text.length);
@@ -431,11 +431,11 @@ describe('decoding a corrupt share link', () => {
     expect(problems).toBeGreaterThan(DAMAGED / 2);
   }, 240_000);
 
-  test('a share link whose payload is an arbitrary JSON array decodes to an error or a valid run', () => {
+  test('a share link whose payload is an arbitrary JSON array decodes to an error or a valid run', async () => {
     const tuple = fc.array(fc.oneof(fc.jsonValue(), fc.integer({ min: 0, max: 9 })), {
       maxLength: 16,
     });
-    forAll(500, tuple, (value) => {
+    await forAll(500, tuple, (value) => {
       const decoded = decodeLink(wrap(JSON.stringify(value)));
       if (decoded.ok) expect(resolveScenario(decoded.value.run).ok).toBe(true);
     });

@@ -45,7 +45,7 @@ test('a popup stays within the viewport, and avoids covering its target whenever
     high: between(1, 45),
   });
   let free = 0;
-  const property = fc.asyncProperty(cases, async ({ width, height, x, y, long, high }) => {
+  const property = fc.property(cases, async ({ width, height, x, y, long, high }) => {
     const target = { x, y, width: long, height: high };
     const popup = await place(
       target,

@@ -387,7 +387,7 @@ describe('no box on the map covers another or a replica, and each is nearest to 
       const offered = offeredLayouts(valueOf(replicaLayoutOf(runOf({ scenario })))).map(
         ({ counts }) => counts,
       );
-      const drawn = fc.sample(drawnCounts(scenario), { numRuns: sized(4, 40), seed: 1 });
+      const drawn = await fc.sample(drawnCounts(scenario), { numRuns: sized(4, 40), seed: 1 });
       const moments = [...offered, ...drawn].map((counts): Moment => {
         const name = counts.join('+');
         const run = onLayout(name, {

@@ -103,8 +103,8 @@ describe.each(SIZES)(
   },
 );
 
-test('positions along a network link’s curve on the map are evenly spaced by arc length', () => {
-  forAll(anyCable, fc.nat(999), ([, cable], where) => {
+test('positions along a network link’s curve on the map are evenly spaced by arc length', async () => {
+  await forAll(anyCable, fc.nat(999), ([, cable], where) => {
     const here = pointOnCable(cable, where);
     const next = pointOnCable(cable, where + 1);
     // Adjacent positions are a thousandth of the link's length apart, within 10 % sampling error.
@@ -115,7 +115,7 @@ test('positions along a network link’s curve on the map are evenly spaced by a
       nearestPlace(cable, here).positionPerMille,
     );
   });
-  forAll(anyCable, fc.nat(1000), fc.nat(1000), ([, cable], one, other) => {
+  await forAll(anyCable, fc.nat(1000), fc.nat(1000), ([, cable], one, other) => {
     const part = portion(cable, Math.min(one, other), Math.max(one, other));
     const length = part.reduce(
       (sum, p, i) => sum + (i === 0 ? 0 : distance(p, part[i - 1] ?? p)),
@@ -125,8 +125,8 @@ test('positions along a network link’s curve on the map are evenly spaced by a
   });
 });
 
-test('a drag across the map cuts a network link only if it crosses the link an odd number of times', () => {
-  forAll(
+test('a drag across the map cuts a network link only if it crosses the link an odd number of times', async () => {
+  await forAll(
     anyCable,
     fc.integer({ min: 200, max: 800 }),
     fc.integer({ min: 1, max: 5 }),
@@ -144,8 +144,8 @@ test('a drag across the map cuts a network link only if it crosses the link an o
   );
 });
 
-test('a drag across the map cuts a network link if it ends within the pointer’s snap tolerance of that link', () => {
-  forAll(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
+test('a drag across the map cuts a network link if it ends within the pointer’s snap tolerance of that link', async () => {
+  await forAll(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
     const { x, y, angle } = pointOnCable(cable, where);
     const away = (far: number): Point => ({
       x: x + far * Math.sin(angle),
@@ -163,13 +163,13 @@ test('a drag across the map cuts a network link if it ends within the pointer’
   });
 });
 
-test('a loop drawn on the map cuts exactly the network links between its inside and its outside', () => {
+test('a loop drawn on the map cuts exactly the network links between its inside and its outside', async () => {
   const star = fc.record({
     x: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
     y: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
     radii: fc.array(fc.double({ min: 30, max: 260, noNaN: true }), { minLength: 6, maxLength: 14 }),
   });
-  forAll(300, anyLayout, star, (layout, { x, y, radii }) => {
+  await forAll(300, anyLayout, star, (layout, { x, y, radii }) => {
     const ring = [...radii, radii[0] ?? 30].map((r, i) => ({
       x: x * layout.width + r * Math.cos((i / radii.length) * 2 * Math.PI),
       y: y * layout.height + r * Math.sin((i / radii.length) * 2 * Math.PI),
@@ -191,12 +191,12 @@ test('a loop drawn on the map cuts exactly the network links between its inside 
   });
 });
 
-test('segment intersection agrees with exact integer arithmetic', () => {
+test('segment intersection agrees with exact integer arithmetic', async () => {
   const point = fc.record({
     x: fc.integer({ min: 0, max: 30 }),
     y: fc.integer({ min: 0, max: 30 }),
   });
-  forAll(point, point, point, point, (p, q, a, b) => {
+  await forAll(point, point, point, point, (p, q, a, b) => {
     // Use Cramer's rule to find how far along each segment the lines cross. Touching at an endpoint does not count.
     const det = (q.x - p.x) * (b.y - a.y) - (q.y - p.y) * (b.x - a.x);
     fc.pre(det !== 0);
@@ -210,11 +210,11 @@ test('segment intersection agrees with exact integer arithmetic', () => {
   });
 });
 
-test('connected components match the transitive closure of the uncut links', () => {
+test('connected components match the transitive closure of the uncut links', async () => {
   const names = ['p', 'q', 'r', 's', 't', 'u'];
   const edge = fc.tuple(fc.constantFrom(...names), fc.constantFrom(...names));
   const someEdges = fc.array(edge, { maxLength: 9 });
-  forAll(someEdges, fc.array(fc.boolean(), { minLength: 9 }), (edges, cuts) => {
+  await forAll(someEdges, fc.array(fc.boolean(), { minLength: 9 }), (edges, cuts) => {
     const cables = edges.map(([a, b], i) => ({ fibre: String(i), a, b }));
     const cut = new Set(cables.filter((_, i) => cuts[i]).map(({ fibre }) => fibre));
     // Compute the expected reachability with Floyd-Warshall.

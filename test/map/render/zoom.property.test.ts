@@ -71,9 +71,9 @@ const unzoomed = ({ zoom, x, y }: MapViewTransform, at: Point): Point => ({
 });
 
 describe('the map’s zoom and pan transform', () => {
-  test('stays within its limits under any gestures', () => {
+  test('stays within its limits under any gestures', async () => {
     const act = fc.tuple(spot, spot, factor);
-    forAll(fc.array(act, { maxLength: 30 }), (acts) => {
+    await forAll(fc.array(act, { maxLength: 30 }), (acts) => {
       let view = WHOLE;
       for (const [from, to, by] of acts) {
         view = moved(view, from, to, by);
@@ -88,16 +88,16 @@ describe('the map’s zoom and pan transform', () => {
     });
   });
 
-  test('keeps the point under the pointer fixed when zooming in', () => {
+  test('keeps the point under the pointer fixed when zooming in', async () => {
     const closer = fc.double({ min: 1, max: 8, noNaN: true });
-    forAll(anyView, spot, closer, (view, at, by) => {
+    await forAll(anyView, spot, closer, (view, at, by) => {
       const next = zoomedView(view, at, by);
       expect(distance(unzoomed(next, at), unzoomed(view, at))).toBeLessThan(1e-9);
     });
   });
 
-  test('keeps a pinched point under the fingers unless clamped at the edge', () => {
-    forAll(anyView, spot, spot, factor, (view, from, to, by) => {
+  test('keeps a pinched point under the fingers unless clamped at the edge', async () => {
+    await forAll(anyView, spot, spot, factor, (view, from, to, by) => {
       const next = moved(view, from, to, by);
       const place = unzoomed(view, from);
       const inFrame =
@@ -122,8 +122,8 @@ describe('the map layout after zooming', () => {
     for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
 
-  test('node and link positions are scaled, while replica labels and client markers keep their size and offset', () => {
-    forAll(anyLayoutIndex, anyView, (index, view) => {
+  test('node and link positions are scaled, while replica labels and client markers keep their size and offset', async () => {
+    await forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
       for (const host of HOSTS) {
@@ -160,8 +160,8 @@ describe('the map layout after zooming', () => {
     });
   });
 
-  test('land is shown in the same places as on the unzoomed map', () => {
-    forAll(anyLayoutIndex, anyView, spot, (index, view, at) => {
+  test('land is shown in the same places as on the unzoomed map', async () => {
+    await forAll(anyLayoutIndex, anyView, spot, (index, view, at) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
       const p = { x: at.x * whole.width, y: at.y * whole.height };
@@ -180,8 +180,8 @@ describe('the map layout after zooming', () => {
 describe('dragging across a zoomed map to cut links', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
-  test('crosses the same links at the same positions at any zoom', () => {
-    forAll(300, anyLayoutIndex, anyView, line, (index, view, shares) => {
+  test('crosses the same links at the same positions at any zoom', async () => {
+    await forAll(300, anyLayoutIndex, anyView, line, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
       const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
@@ -211,8 +211,8 @@ describe('dragging across a zoomed map to cut links', () => {
       })),
     );
 
-  test('the same path cuts the same links at any zoom, if it starts and ends away from all links', () => {
-    forAll(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
+  test('the same path cuts the same links at any zoom, if it starts and ends away from all links', async () => {
+    await forAll(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
       const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
@@ -256,8 +256,8 @@ describe('the map’s shading of each side of a partition', () => {
   );
 });
 
-test('during a gesture a label keeps its size, and its offset from what it names', () => {
-  forAll(anyLayoutIndex, anyView, anyView, (index, from, to) => {
+test('during a gesture a label keeps its size, and its offset from what it names', async () => {
+  await forAll(anyLayoutIndex, anyView, anyView, (index, from, to) => {
     const whole = layoutAt(index);
     const [was, is] = [from, to].map((view) => zoomedLayout(whole, view).nodes['bkc']!);
     const rect = { x: was!.x + 10, y: was!.y, width: 40, height: 20 };
@@ -268,8 +268,8 @@ test('during a gesture a label keeps its size, and its offset from what it names
 });
 
 describe('keyboard focus on a zoomed map', () => {
-  test('pans the map until the focused replica’s label is visible, from any zoom and position', () => {
-    forAll(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
+  test('pans the map until the focused replica’s label is visible, from any zoom and position', async () => {
+    await forAll(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);
       const rect = layout.signs.find((sign) => sign.host === host)?.rect;
@@ -282,8 +282,8 @@ describe('keyboard focus on a zoomed map', () => {
     });
   });
 
-  test('a focused network link’s action button is placed on the part of the link that is in view', () => {
-    forAll(anyLayoutIndex, anyView, (index, view) => {
+  test('a focused network link’s action button is placed on the part of the link that is in view', async () => {
+    await forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);
       const frame = { x: 0, y: 0, width: layout.width, height: layout.height };

@@ -16,8 +16,8 @@ function crowd(mode: Mode, interventions: Intervention[] = []): Run {
   return { scenario: 'mumbai-island-cut', mode, ...more };
 }
 
-test('a chart covers all elapsed time with at most 60 columns, each a power of two seconds wide', () => {
-  forAll(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
+test('a chart covers all elapsed time with at most 60 columns, each a power of two seconds wide', async () => {
+  await forAll(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
     const columns = columnsOf(now);
     const { columnDuration, elapsedCount, drawnColumnCount } = columns;
     expect(Math.log2(columnDuration / SECOND) % 1).toBe(0);
@@ -86,7 +86,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('a chart shows a kind of fault as ongoing exactly while a fault of that kind is active', () => {
+test('a chart shows a kind of fault as ongoing exactly while a fault of that kind is active', async () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const host = fc.constantFrom(...hosts);
   const act: fc.Arbitrary<Intervention> = fc.oneof(
@@ -105,7 +105,7 @@ test('a chart shows a kind of fault as ongoing exactly while a fault of that kin
       value: fc.constantFrom(0, 1),
     }),
   );
-  forAll(60, fc.array(act, { maxLength: 8 }), moment, (acts, now) => {
+  await forAll(60, fc.array(act, { maxLength: 8 }), moment, (acts, now) => {
     const interventions = acts.toSorted((a, b) => a.at - b.at);
     const run: Run = { ...crowd('ap', interventions), scenario: 'mumbai' };
     const simulation = simulated(run, now);
@@ -149,8 +149,8 @@ test('in a chart, a crash ends the shading for a pause, and a clock reset ends t
   ]);
 });
 
-test('a chart’s ticks and bars stay within the plot, and labels do not overlap', () => {
-  forAll(
+test('a chart’s ticks and bars stay within the plot, and labels do not overlap', async () => {
+  await forAll(
     fc.integer({ min: 300, max: 1400 }),
     fc.nat(200 * SECOND),
     fc.array(fc.integer({ min: 40, max: 140 }), { minLength: 1, maxLength: 3 }),

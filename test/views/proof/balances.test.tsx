@@ -95,9 +95,9 @@ const paidBy = (history: readonly OperationRecord[], until: number): number =>
       .map(amountAsked),
   );
 
-test('the sums of See why add up, during a cut and after its repair', () => {
+test('the sums of See why add up, during a cut and after its repair', async () => {
   const met = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(runs, fc.nat(2), (run, language) => {
       const { words, text: strings } = [EN, HI_LATN, HI][language]!;
       const [text, simulation] = [strings.overwrite!, simulated(run, CUT_AT)];

@@ -85,7 +85,7 @@ function chainTo({ operations }: EvidenceContext, id: number, startBalance: numb
   return chain;
 }
 
-test('See why explains what the headline announces, with the user’s own request and the picture’s numbers', () => {
+test('See why explains what the headline announces, with the user’s own request and the picture’s numbers', async () => {
   const met = new Set<string>();
   const explain = (state: CaptionedRun): void => {
     const { summary, scenario } = state;
@@ -130,7 +130,7 @@ test('See why explains what the headline announces, with the user’s own reques
     }
     met.add(cause);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(plays, (play) => {
       for (const setting of SETTINGS)
         for (const time of [ms(6900), ms(10_000)]) explain(stateAt(play, setting, time));

@@ -19,7 +19,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
   await findInspect();
   const left = ui.state().playhead;
   click('Show the moment');
-  await act(async () => void (await preload(loadMoment, 'en')));
+  await act(() => preload(loadMoment, 'en'));
   ui.settle();
   return { ...ui, left };
 }

@@ -95,49 +95,62 @@ function failuresOf(run: Run, end: Micros) {
 
 const CASES = sized(8, 200);
 
-test('the failures blamed on each fault agree with a recount', { timeout: CASES * 5000 }, () => {
-  const seed = fc.readConfigureGlobal().seed ?? 1;
-  let recounted = 0;
-  for (const drawn of fc.sample(plays, { numRuns: CASES, seed })) {
-    const interventions = drawn.run.interventions.map((one, at) => ({
-      ...one,
-      at: (at + 1) * 4 * SECOND,
-    }));
-    const run = { ...drawn.run, interventions };
-    const time = (interventions.length + 1) * 4 * SECOND;
-    const about = JSON.stringify(run);
-    const harms = harmsOf(endOf(run, time)).filter(({ kind }) => kind === 'failed');
-    const failures = failuresOf(run, time);
-    const blamed = (fits: (kinds: string[]) => boolean) =>
-      harms.reduce(
-        (sum, one) => sum + (fits(one.faults.map(({ kind }) => kind)) ? one.count : 0),
-        0,
-      );
-    recounted += failures.length;
-    expect(
-      blamed(() => true),
-      about,
-    ).toBe(failures.length);
-    for (const kind of ['partition', 'crash', 'pause', 'block', 'hold', 'loss', 'extra', 'disk']) {
-      const takesDown = kind === 'crash' || kind === 'pause';
-      const during = failures.filter(
-        ({ kinds, isDown }) => kinds.has(kind) && (takesDown || !isDown),
-      );
-      // It shares the blame for all that failed while it was in force, except at a replica that was down.
+test(
+  'the failures blamed on each fault agree with a recount',
+  { timeout: CASES * 5000 },
+  async () => {
+    const seed = fc.readConfigureGlobal().seed ?? 1;
+    let recounted = 0;
+    for (const drawn of await fc.sample(plays, { numRuns: CASES, seed })) {
+      const interventions = drawn.run.interventions.map((one, at) => ({
+        ...one,
+        at: (at + 1) * 4 * SECOND,
+      }));
+      const run = { ...drawn.run, interventions };
+      const time = (interventions.length + 1) * 4 * SECOND;
+      const about = JSON.stringify(run);
+      const harms = harmsOf(endOf(run, time)).filter(({ kind }) => kind === 'failed');
+      const failures = failuresOf(run, time);
+      const blamed = (fits: (kinds: string[]) => boolean) =>
+        harms.reduce(
+          (sum, one) => sum + (fits(one.faults.map(({ kind }) => kind)) ? one.count : 0),
+          0,
+        );
+      recounted += failures.length;
       expect(
-        blamed((kinds) => kinds.includes(kind)),
-        `${kind} in ${about}`,
-      ).toBeGreaterThanOrEqual(during.length);
-      // It alone is never blamed for a request that met another fault at a working replica.
-      const isOthers = ({ kinds, isDown }: (typeof failures)[number]) =>
-        isDown
-          ? !takesDown
-          : [...kinds].some((one) => ![kind, 'cut', 'skew', 'storm'].includes(one));
-      const alone = blamed((kinds) => kinds.length > 0 && kinds.every((one) => one === kind));
-      expect(alone, `${kind} in ${about}`).toBeLessThanOrEqual(
-        failures.filter((one) => !isOthers(one)).length,
-      );
+        blamed(() => true),
+        about,
+      ).toBe(failures.length);
+      for (const kind of [
+        'partition',
+        'crash',
+        'pause',
+        'block',
+        'hold',
+        'loss',
+        'extra',
+        'disk',
+      ]) {
+        const takesDown = kind === 'crash' || kind === 'pause';
+        const during = failures.filter(
+          ({ kinds, isDown }) => kinds.has(kind) && (takesDown || !isDown),
+        );
+        // It shares the blame for all that failed while it was in force, except at a replica that was down.
+        expect(
+          blamed((kinds) => kinds.includes(kind)),
+          `${kind} in ${about}`,
+        ).toBeGreaterThanOrEqual(during.length);
+        // It alone is never blamed for a request that met another fault at a working replica.
+        const isOthers = ({ kinds, isDown }: (typeof failures)[number]) =>
+          isDown
+            ? !takesDown
+            : [...kinds].some((one) => ![kind, 'cut', 'skew', 'storm'].includes(one));
+        const alone = blamed((kinds) => kinds.length > 0 && kinds.every((one) => one === kind));
+        expect(alone, `${kind} in ${about}`).toBeLessThanOrEqual(
+          failures.filter((one) => !isOthers(one)).length,
+        );
+      }
     }
-  }
-  expect(recounted).toBeGreaterThan(0);
-});
+    expect(recounted).toBeGreaterThan(0);
+  },
+);

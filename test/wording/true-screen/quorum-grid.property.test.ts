@@ -116,8 +116,11 @@ const CASES = sized(8, 300);
 test(
   'over drawn layouts and faults, each cell says who reads and pays, with the figures of its own run',
   { timeout: CASES * 20_000 },
-  () => {
-    const drawn = [...fc.sample(tunableCuts, CASES), ...fc.sample(plays, CASES / 2)];
+  async () => {
+    const drawn = [
+      ...(await fc.sample(tunableCuts, { numRuns: CASES })),
+      ...(await fc.sample(plays, { numRuns: CASES / 2 })),
+    ];
     let named = 0;
     for (const { run, lastActionAt } of drawn) {
       const until = lastActionAt + 4 * SECOND;

@@ -152,9 +152,9 @@ const CASES = sized(1, 20);
 test.each(Object.entries(VARIANTS))(
   'the story of a run with %s is short and true, and ends as its link and its demo do',
   { timeout: CASES * 20_000 },
-  (name, vary) => {
+  async (name, vary) => {
     const seed = (fc.readConfigureGlobal().seed ?? 1) + name.length;
-    for (const drawn of fc.sample(plays, { numRuns: CASES, seed })) {
+    for (const drawn of await fc.sample(plays, { numRuns: CASES, seed })) {
       const spaced = drawn.run.interventions.map((one, at) => ({ ...one, at: (at + 1) * SPACING }));
       const varied = vary({ ...drawn.run, interventions: spaced });
       const run = {

@@ -196,7 +196,9 @@ function judge({ run, other, lastActionAt }: Play) {
     playhead,
   });
   const elections: number[] = [];
-  const noted = (now, _, { kind }) => void (kind === 'became-leader' && elections.push(now));
+  const noted = (now, _, { kind }) => {
+    if (kind === 'became-leader') elections.push(now);
+  };
   const simulation = simulated(run, playhead, { observers: () => [{ noted }] });
   const otherSimulation = simulated(other, playhead);
   const state = stateOf(simulation);
@@ -225,11 +227,14 @@ const CASES = sized(100, 5000);
 test(
   'after any faults and repairs, every claim on the screen is true',
   { timeout: CASES * 2000 },
-  () => {
+  async () => {
     // The shortest run for each kind of error, so that one pass reports them all.
     const examples: Record<string, string> = {};
     let withFailures = 0;
-    for (const play of [...fc.sample(plays, CASES), ...fc.sample(tunableCuts, CASES / 2)]) {
+    for (const play of [
+      ...(await fc.sample(plays, { numRuns: CASES })),
+      ...(await fc.sample(tunableCuts, { numRuns: CASES / 2 })),
+    ]) {
       const { errors, caption, hasFailures } = judge(play);
       const example = `${caption} ${JSON.stringify(play.run)}`;
       for (const error of errors)

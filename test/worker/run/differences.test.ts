@@ -86,8 +86,8 @@ const historyArbitrary = fc
     return { operations, lostWriteIds };
   });
 
-test('comparing two histories lists exactly the operations whose outcomes differ', () => {
-  fc.assert(
+test('comparing two histories lists exactly the operations whose outcomes differ', async () => {
+  await fc.assert(
     fc.property(historyArbitrary, historyArbitrary, (here, there) => {
       expect(linesOf(differingOperations(here, there))).toEqual(bruteForce(here, there));
       expect(linesOf(differingOperations(here, here))).toEqual([]);
@@ -115,14 +115,17 @@ test('the operations whose outcomes differ between two runs match those found by
   expect(linesOf(operations)).toEqual(bruteForce(sides[0]!, sides[1]!));
 });
 
-test('forking a run without changing it reproduces the original run, for 50 random fork times', () => {
+test('forking a run without changing it reproduces the original run, for 50 random fork times', async () => {
   const run = runWith('ap');
   const host = new RunHost(checkpointAt(run, 4_500_000), { createSimulation, wallMs: () => 0 });
   host.simulateTowards(4_500_000, Infinity);
-  const moments = fc.sample(fc.tuple(fc.integer({ min: 1, max: 4_000_000 }), fc.nat(500_000)), {
-    numRuns: 50,
-    seed: 5,
-  });
+  const moments = await fc.sample(
+    fc.tuple(fc.integer({ min: 1, max: 4_000_000 }), fc.nat(500_000)),
+    {
+      numRuns: 50,
+      seed: 5,
+    },
+  );
   for (const [forkedAt, later] of moments) {
     const fork = host.simulationAt(forkedAt);
     host.advance(fork, forkedAt + later);

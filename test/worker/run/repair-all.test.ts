@@ -39,8 +39,8 @@ function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
   return repairInterventions(simulation);
 }
 
-test('“Repair” fixes all faults as a single undoable step', () => {
-  fc.assert(
+test('“Repair” fixes all faults as a single undoable step', async () => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray([...BROKEN], { minLength: 2 }), (faults) => {
       const harness = freePlay();
       const { actions } = harness.app;

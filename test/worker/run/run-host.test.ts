@@ -37,14 +37,14 @@ describe('stepping a run frame by frame', () => {
     }
   }
 
-  test('the trace hash at a given time does not depend on earlier frames or on the computing time allowed per frame', () => {
+  test('the trace hash at a given time does not depend on earlier frames or on the computing time allowed per frame', async () => {
     const truth = new Map<number, number>();
     const hashOf = (time: number): number => {
       const known = truth.get(time) ?? simulated(runWith('ap'), time).prefixHash();
       truth.set(time, known);
       return known;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 4_500_000 }), fc.integer({ min: 0, max: 9 })), {
           minLength: 1,
@@ -386,11 +386,11 @@ test('the balance that a client displays changes only when the client receives a
   ]);
 });
 
-test('replacing a run’s interventions in the worker gives the same trace hash as simulating the new run from scratch', () => {
+test('replacing a run’s interventions in the worker gives the same trace hash as simulating the new run from scratch', async () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(kept, kept, moment, moment, (before, after, from, to) => {
       const run = { ...runWith('ap'), interventions: after };
       const host = hostOf({ ...run, interventions: before }, clockOf(NERVOUS_MS));

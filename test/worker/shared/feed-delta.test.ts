@@ -141,10 +141,10 @@ test('opening the event log and inspector does not change the run', () => {
   expect(open.checkpoint.run).toEqual(alone.checkpoint.run);
 });
 
-test('the main thread reconstructs the event log from deltas after any sequence of seeks', () => {
+test('the main thread reconstructs the event log from deltas after any sequence of seeks', async () => {
   const host = watched(runWith('ap'));
   const [sender, receiver] = [new FeedSender(), new FeedReceiver()];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 4_000_000 }), { maxLength: 6 }), (looks) => {
       for (const time of looks) {
         const { eventLog } = host.frame(time, Infinity);

@@ -41,16 +41,16 @@ const frame: fc.Arbitrary<Frame> = fc.record({
   flights: fc.array(flight, { maxLength: 60 }),
 });
 
-test('an animation frame round-trips through encoding and decoding', () => {
-  fc.assert(
+test('an animation frame round-trips through encoding and decoding', async () => {
+  await fc.assert(
     fc.property(frame, (sent) => {
       expect(decodeFrame(encodeFrame(sent))).toEqual(sent);
     }),
   );
 });
 
-test('encoding an animation frame reuses a buffer that is large enough, regardless of its old contents', () => {
-  fc.assert(
+test('encoding an animation frame reuses a buffer that is large enough, regardless of its old contents', async () => {
+  await fc.assert(
     fc.property(frame, frame, (first, second) => {
       const block = encodeFrame(first);
       const again = encodeFrame(second, block);
@@ -61,8 +61,8 @@ test('encoding an animation frame reuses a buffer that is large enough, regardle
   );
 });
 
-test('`decodeFrame` throws if its buffer is truncated', () => {
-  fc.assert(
+test('`decodeFrame` throws if its buffer is truncated', async () => {
+  await fc.assert(
     fc.property(frame, fc.nat(), (sent, cut) => {
       const length = frameLength(sent.replicas.length, sent.flights.length);
       const block = encodeFrame(sent).slice(0, cut % length);

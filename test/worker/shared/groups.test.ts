@@ -160,9 +160,9 @@ test('splitting five replicas into groups of 2, 2 and 1 leaves no side with a ma
   expect(groups.map(({ name }) => name)).toContain('south');
 });
 
-test('two hosts are on the same side of a partition if and only if uncut links connect their sites', () => {
+test('two hosts are on the same side of a partition if and only if uncut links connect their sites', async () => {
   const ids = mumbai.fibres.map(({ id }) => id);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray(ids), (fibres) => {
       const groups = groupsOf(mumbai, fibres, 'cp');
       expect(groups.flatMap(({ hosts }) => hosts).sort()).toEqual(
@@ -249,7 +249,7 @@ test('a consistency level determines how many replicas must answer, and in which
   });
 });
 
-test('for every consistency level, the predicted availability of a partition side matches the outcome of simulated payments', () => {
+test('for every consistency level, the predicted availability of a partition side matches the outcome of simulated payments', async () => {
   const level = fc.constantFrom<ConsistencyLevelName>(
     'ONE',
     'TWO',
@@ -273,7 +273,7 @@ test('for every consistency level, the predicted availability of a partition sid
     deadline: ms(4000),
     retries: 0,
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       level,
       level,

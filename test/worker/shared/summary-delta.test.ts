@@ -104,8 +104,8 @@ function after(
   }
 }
 
-test('the main thread rebuilds the run summary exactly from the worker’s deltas, after any sequence of changes', () => {
-  fc.assert(
+test('the main thread rebuilds the run summary exactly from the worker’s deltas, after any sequence of changes', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const sender = new SummarySender();
       const receiver = new SummaryReceiver();

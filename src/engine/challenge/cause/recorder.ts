@@ -133,12 +133,11 @@ export class StepRecorder implements RunObserver {
     const step = this.steps.at(-1);
     if (from < 0 || !step) return;
     // A replica that is down refuses without a step.
-    if (to < 0)
-      return void (
-        step.replica === from &&
-        step.at === sentAt &&
-        step.answered.push((payload as ReplyMessage).id)
-      );
+    if (to < 0) {
+      if (step.replica === from && step.at === sentAt)
+        step.answered.push((payload as ReplyMessage).id);
+      return;
+    }
     const { json } = payload as CustomMessage;
     const line = this.lastCalls.find((call) => call.json.endsWith(`${json}]`))?.lines[0];
     const { kind } = shapeOfMessage(json);

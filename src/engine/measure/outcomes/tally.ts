@@ -29,6 +29,7 @@ export class WindowTally {
   private repeats = 0;
   /** The retried requests, by their first try, whose latest try counts against availability. */
   private readonly failedTries = new Set<OperationId | undefined>();
+  // oxlint-disable-next-line no-unused-private-class-members -- It is read by destructuring.
   private foundAfter = 0;
   private answeredAtOnce = 0;
   private isNonLinearizable = false;

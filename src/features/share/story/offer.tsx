@@ -76,7 +76,9 @@ export function StoryButtons({ title }: { readonly title: string }) {
   const [isTooLong, setTooLong] = useState(false);
   // Closing Share gives up the demo. A story that has begun needs its measurements.
   useEffect(
-    () => () => void (app.store.getState().guided ?? teller.stopMeasuring()),
+    () => () => {
+      if (!app.store.getState().guided) teller.stopMeasuring();
+    },
     [app, teller],
   );
   if (!catalogues) return null;

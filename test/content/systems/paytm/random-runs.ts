@@ -177,11 +177,11 @@ export function startWithFaults(
 }
 
 /** Tries `numRuns` random fault plans. Returns the first that fails `holds`, as JSON, or null if all pass. */
-export function findFailingPlan(
+export async function findFailingPlan(
   holds: (plan: FaultPlan) => boolean,
   numRuns: number,
-): string | null {
-  const plan = fc.sample(faultPlans, numRuns).find((one) => !holds(one));
+): Promise<string | null> {
+  const plan = (await fc.sample(faultPlans, { numRuns: numRuns })).find((one) => !holds(one));
   return plan ? JSON.stringify(plan) : null;
 }
 

@@ -50,8 +50,8 @@ const kindsIn = new Set<string>();
 test.each(Object.entries(SERVICE_SETUPS))(
   'for the payment method “%s”, reconciliation accounts for every rupee that was acknowledged as paid but never debited',
   { timeout: 3_600_000 },
-  (_, services) => {
-    const wrong = findFailingPlan(
+  async (_, services) => {
+    const wrong = await findFailingPlan(
       (plan) => {
         const run = startWithFaults(plan, services);
         for (let time = ms(300); time < CALM; time += ms(700)) {

@@ -54,8 +54,8 @@ describe('a ledger in which each replica may spend only its own share of the bal
   test(
     'the balance never goes below zero under random faults, even if the mode switches to CP once',
     { timeout: LONG },
-    () => {
-      expect(belowZero(ledger, sized(25, 10_000))).toBeNull();
+    async () => {
+      expect(await belowZero(ledger, sized(25, 10_000))).toBeNull();
     },
   );
 
@@ -63,8 +63,8 @@ describe('a ledger in which each replica may spend only its own share of the bal
   test(
     'acknowledged payments never total more than the initial balance, even across a switch to CP and back',
     { timeout: LONG },
-    () => {
-      const overpaid = findFailingPlan(
+    async () => {
+      const overpaid = await findFailingPlan(
         (plan) => {
           const switches = [plan.seed % 3000, 3000 + (plan.seed % 2999)].map((at) => at + 1);
           const run = startWithFaults(
@@ -107,8 +107,8 @@ describe('a ledger in which each replica may spend only its own share of the bal
       }),
     ],
     ['no snapshot is taken at a mode switch', () => ({ move: (content) => content })],
-  ])('the balance goes below zero when this bug is injected: %s', (_, wrong) => {
-    expect(belowZero(buggyLedger(wrong), sized(300, 2000))).not.toBeNull();
+  ])('the balance goes below zero when this bug is injected: %s', async (_, wrong) => {
+    expect(await belowZero(buggyLedger(wrong), sized(300, 2000))).not.toBeNull();
   });
 
   test('a replica that has spent its share gets more from the other replicas, unless it is cut off', () => {
@@ -137,8 +137,8 @@ describe('a ledger with a spending limit for partitions', () => {
   test(
     'the overdraft never exceeds the spending limit × (number of replicas − 1)',
     { timeout: LONG },
-    () => {
-      expect(beyond(ledger, sized(12, 3000))).toBeNull();
+    async () => {
+      expect(await beyond(ledger, sized(12, 3000))).toBeNull();
     },
   );
 
@@ -152,8 +152,8 @@ describe('a ledger with a spending limit for partitions', () => {
     ],
   ])(
     'random runs detect an injected bug that lets the ledger be overdrawn too far: %s',
-    (_, wrong) => {
-      expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
+    async (_, wrong) => {
+      expect(await beyond(buggyLedger(wrong), 300)).not.toBeNull();
     },
   );
 
@@ -194,9 +194,13 @@ describe('a payment ledger whose replicas merge by taking the union of their ent
       return new Set(books.map(String)).size === 1 && paid.every(({ id }) => isOnce(id));
     }, runs);
 
-  test('every replica holds each acknowledged payment exactly once', { timeout: LONG }, () => {
-    expect(forgetting(ledger, sized(12, 3000))).toBeNull();
-  });
+  test(
+    'every replica holds each acknowledged payment exactly once',
+    { timeout: LONG },
+    async () => {
+      expect(await forgetting(ledger, sized(12, 3000))).toBeNull();
+    },
+  );
 
   test('never replicates a payment if the replica crashes before syncing it to disk', () => {
     const base = threeCityScenario(wallet({ join: 'merge', limit: 'share' }));
@@ -215,9 +219,9 @@ describe('a payment ledger whose replicas merge by taking the union of their ent
     expect(balancesOf(run, 'wallet')).toEqual([0, 0, 0]);
   });
 
-  test('with an injected bug that keeps the longer ledger instead of merging, payments are lost', () => {
+  test('with an injected bug that keeps the longer ledger instead of merging, payments are lost', async () => {
     const size = (content: Content): number => ledgerOf(content).entries.length;
     const longer = buggyLedger(() => ({ join: (a, b) => (size(a) < size(b) ? b : a) }));
-    expect(forgetting(longer, 100)).not.toBeNull();
+    expect(await forgetting(longer, 100)).not.toBeNull();
   });
 });

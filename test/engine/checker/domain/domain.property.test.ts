@@ -105,7 +105,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     ).toEqual([3]);
   });
 
-  test('a wrong total is blamed on at least one transfer, and on no more transfers than were actually half-applied', () => {
+  test('a wrong total is blamed on at least one transfer, and on no more transfers than were actually half-applied', async () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -114,7 +114,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
       seen: fc.constantFrom('whole', 'not', 'whole', 'not', 'taken', 'put'),
     });
     let found = 0;
-    forAll(fc.array(transfer, { minLength: 1, maxLength: 6 }), (drawn) => {
+    await forAll(fc.array(transfer, { minLength: 1, maxLength: 6 }), (drawn) => {
       const accounts: Record<string, number> = { ...init };
       const rows = drawn.map(({ from, step, amount, seen }, at): Row => {
         const [payer, payee] = [names[from]!, names[(from + step) % 3]!];

@@ -25,9 +25,9 @@ const last = (f: string, asked: unknown, answered: unknown): RecordedEvent[] => 
   { process: 'last', type: 'ok', f, value: answered, key: null },
 ];
 
-test('the checker accepts a valid bank history, and reports a violation once a read with a wrong total is added', () => {
+test('the checker accepts a valid bank history, and reports a violation once a read with a wrong total is added', async () => {
   let seen = 0;
-  forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
+  await forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
     const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
     const found = judged({ events });
     // The checker may give up (`broken`) for only one reason: it cannot infer the initial balances.
@@ -50,8 +50,8 @@ test('the checker accepts a valid bank history, and reports a violation once a r
   expect(seen).toBeGreaterThan(20);
 });
 
-test('the checker accepts a valid queue history, but rejects it once a duplicate or never-enqueued item is dequeued', () => {
-  forAll(300, numbers, (ns) => {
+test('the checker accepts a valid queue history, but rejects it once a duplicate or never-enqueued item is dequeued', async () => {
+  await forAll(300, numbers, (ns) => {
     const { events } = recordedFrom('queue', ns, { lies: 0, losses: 0 });
     const found = judged({ events });
     expect(verdictsOf(found)).toEqual(['ok']);

@@ -29,10 +29,10 @@ const CASES: readonly Case[] = [
 
 test.each(CASES)(
   'for %s, the linearizability verdict and first violating event match a brute-force search',
-  (_, model, asks) => {
+  async (_, model, asks) => {
     const seen = { ok: 0, violated: 0 };
     const shapes = fc.record({ lies: fc.constantFrom(0, 20), losses: fc.nat(3) });
-    forAll(RUNS, numbers, shapes, (ns, shape) => {
+    await forAll(RUNS, numbers, shapes, (ns, shape) => {
       const history = recordedFrom(model as PlainModel, ns, { ...shape, operations: 9, asks });
       const { init, events } = history;
       const bad = events.findIndex(
@@ -59,16 +59,22 @@ test.each(CASES.slice(0, 2))(
   },
 );
 
-test('with a limit on search steps, the checker gives either the same verdict as without the limit or `unknown`', () => {
+test('with a limit on search steps, the checker gives either the same verdict as without the limit or `unknown`', async () => {
   const seen = { exact: 0, unnamed: 0 };
   const plainModel = fc.constantFrom(...MODELS.filter((model) => !isTransactional(model)));
-  forAll(RUNS, numbers, plainModel, fc.integer({ min: 1, max: 60 }), (ns, model, maxSteps) => {
-    const history = recordedFrom(model, ns, { lies: 30 });
-    const whole = judgeLinearizable(history, { explained: false });
-    const { verdict, firstBad } = judgeLinearizable(history, { maxSteps, explained: false });
-    if (verdict !== 'unknown') expect(verdict).toBe(whole.verdict);
-    if (firstBad !== null) expect(firstBad).toBe(whole.firstBad);
-    if (verdict === 'violated') seen[firstBad === null ? 'unnamed' : 'exact']++;
-  });
+  await forAll(
+    RUNS,
+    numbers,
+    plainModel,
+    fc.integer({ min: 1, max: 60 }),
+    (ns, model, maxSteps) => {
+      const history = recordedFrom(model, ns, { lies: 30 });
+      const whole = judgeLinearizable(history, { explained: false });
+      const { verdict, firstBad } = judgeLinearizable(history, { maxSteps, explained: false });
+      if (verdict !== 'unknown') expect(verdict).toBe(whole.verdict);
+      if (firstBad !== null) expect(firstBad).toBe(whole.firstBad);
+      if (verdict === 'violated') seen[firstBad === null ? 'unnamed' : 'exact']++;
+    },
+  );
   expect(Math.min(seen.exact, seen.unnamed)).toBeGreaterThan(0);
 });

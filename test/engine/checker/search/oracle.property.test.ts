@@ -53,8 +53,8 @@ const judge = (history: RecordedHistory) =>
 
 test.each(MODELS)(
   'for the %s model, the checker agrees with the brute-force oracle on every prefix of a history',
-  (model) => {
-    fc.assert(
+  async (model) => {
+    await fc.assert(
       fc.property(numbers, shapes, (ns, shape) => {
         // Use fewer operations for queues, whose many possible orders slow down the brute-force checker.
         const operations = model === 'queue' ? 9 : 12;
@@ -107,9 +107,9 @@ function alone(
 
 test.each(MODELS.filter((model) => !isTransactional(model)))(
   'a counterexample for the %s model is a minimal non-linearizable history',
-  (model) => {
+  async (model) => {
     let proofs = 0;
-    forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
+    await forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
       const history = recordedFrom(model, ns, { ...shape, lies: 30 });
       const { firstBad, witness } = judgeLinearizable(history);
       if (firstBad === null) return;
@@ -130,8 +130,8 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
   },
 );
 
-test('a register counterexample is minimal: removing a read, or a write along with its reads, makes it linearizable', () => {
-  forAll(10 * RUNS, numbers, shapes, (ns, shape) => {
+test('a register counterexample is minimal: removing a read, or a write along with its reads, makes it linearizable', async () => {
+  await forAll(10 * RUNS, numbers, shapes, (ns, shape) => {
     const history = recordedFrom('register', ns, { ...shape, lies: 30 });
     const { firstBad, witness } = judgeLinearizable(history);
     if (firstBad === null) return;
@@ -152,10 +152,10 @@ test('a register counterexample is minimal: removing a read, or a write along wi
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('a counterexample’s cycle has only true ordering edges, and each suggested replacement reply fixes the violation', () => {
+test('a counterexample’s cycle has only true ordering edges, and each suggested replacement reply fixes the violation', async () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
-  forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {
+  await forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {
     const history = recordedFrom(model, ns, { ...shape, lies: 30 });
     const { firstBad, witness } = judgeLinearizable(history);
     if (firstBad === null) return;

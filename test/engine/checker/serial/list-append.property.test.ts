@@ -79,8 +79,8 @@ function execute(all: readonly Plan[]): RecordedTransaction[] {
     });
 }
 
-test('the list-append checker reports no anomaly in a strictly serializable history', () => {
-  forAll(500, plans, (all) => {
+test('the list-append checker reports no anomaly in a strictly serializable history', async () => {
+  await forAll(500, plans, (all) => {
     expect(judge(execute(all))).toEqual({ anomalies: [], holds: 'strict-serializable' });
   });
 });
@@ -114,10 +114,10 @@ function hasOrder(
   );
 }
 
-test('the list-append checker finds the same strongest serializability level as a brute-force search', () => {
+test('the list-append checker finds the same strongest serializability level as a brute-force search', async () => {
   const counts = new Map<string, number>();
   const someChanges = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 });
-  forAll(
+  await forAll(
     3000,
     plans.filter(({ length }) => length <= 6),
     someChanges,
@@ -195,8 +195,8 @@ const ALSO: Readonly<Record<string, readonly string[]>> = {
 
 test.each(PLANTED)(
   'the list-append checker detects and names the anomaly “%s” when it is injected into a valid history',
-  (name, holds, anomaly) => {
-    forAll(50, plans, (all) => {
+  async (name, holds, anomaly) => {
+    await forAll(50, plans, (all) => {
       const before = execute(all);
       const from = 1 + Math.max(...before.map(({ invokeIndex }) => invokeIndex + 100));
       const planted = anomaly.map((steps, i): RecordedTransaction => ({

@@ -72,10 +72,10 @@ const LEVELS = [
   [() => false, true],
 ] as const;
 
-test('the checker reports the strongest isolation level for which a brute-force search finds a valid order', () => {
+test('the checker reports the strongest isolation level for which a brute-force search finds a valid order', async () => {
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
   const found = new Set<number>();
-  forAll(sized(3000, 30_000), numbers, fc.boolean(), (ns, isUntimed) => {
+  await forAll(sized(3000, 30_000), numbers, fc.boolean(), (ns, isUntimed) => {
     const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
     const all = operationsOf(history.events).map(transactionOf);
     const from = Number(isUntimed);
@@ -138,9 +138,9 @@ test.each([
   ['snapshot-isolation', LEVELS[2][0]],
 ] as const)(
   'the verdict under a promise of %s agrees with a brute-force search',
-  (model, isFirst) => {
+  async (model, isFirst) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
-    forAll(sized(500, 10_000), numbers, (ns) => {
+    await forAll(sized(500, 10_000), numbers, (ns) => {
       const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
       const holds = hasOrderedSnapshots(operationsOf(history.events).map(transactionOf), isFirst);
       expect(judgePromised(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
@@ -174,10 +174,10 @@ test('strong snapshot isolation holds if one order of two blind writes allows it
   });
 });
 
-test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories', () => {
+test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories', async () => {
   const verdicts = new Set<string>();
   const runs = sized(300, 5000);
-  forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
+  await forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
     const history = historyOf('rw-register', {
       eventCount: 80,
       seed,
@@ -204,8 +204,8 @@ test('the fast read/write-register check gives the same verdict as the general s
   expect(verdicts.size).toBe(2);
 });
 
-test('a serializable history stays serializable when shuffled and checked without timing', () => {
-  forAll(sized(100, 2000), fc.integer({ min: 1, max: 40_000 }), (seed) => {
+test('a serializable history stays serializable when shuffled and checked without timing', async () => {
+  await forAll(sized(100, 2000), fc.integer({ min: 1, max: 40_000 }), (seed) => {
     const history = historyOf('rw-register', {
       eventCount: 160,
       seed,

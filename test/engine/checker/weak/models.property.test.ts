@@ -82,9 +82,9 @@ describe.each([
 ] as const)('weak consistency models on random histories of %s', (_, accesses, models) => {
   test.each(models)(
     'the checker’s verdict for the model %s matches that of a brute-force search',
-    (model) => {
+    async (model) => {
       const seen = { ok: 0, violated: 0 };
-      forAll(RUNS, draws(accesses), (drawn) => {
+      await forAll(RUNS, draws(accesses), (drawn) => {
         const transactions = transactionsFrom(drawn, accesses === 1);
         const { verdict, proof } = new WeakModels(transactions).judge(model);
         expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');

@@ -77,12 +77,12 @@ const MUTANTS: Readonly<Record<string, readonly [Judge, readonly WeakModel[]]>> 
   ],
 };
 
-const histories = fc
-  .sample(fc.array(fc.nat(10_000), { minLength: 60, maxLength: 120, size: 'max' }), {
+const histories = (
+  await fc.sample(fc.array(fc.nat(10_000), { minLength: 60, maxLength: 120, size: 'max' }), {
     numRuns: 3000,
     seed: 4,
   })
-  .map((drawn) => storeHistory(drawn, { operations: 7, lies: 10 }));
+).map((drawn) => storeHistory(drawn, { operations: 7, lies: 10 }));
 
 const cases = Object.entries(MUTANTS).flatMap(([name, [mutant, models]]) =>
   models.map((model) => [name, model, mutant] as const),

@@ -44,7 +44,7 @@ function after(postings: readonly Posting[], from: Content): Content {
 
 const start = account.initial(BALANCE);
 
-test('a repeated debit or credit changes nothing and gets the same reply', () => {
+test('a repeated debit or credit changes nothing and gets the same reply', async () => {
   const property = fc.property(
     postingPlans,
     fc.array(fc.nat(20), { maxLength: 20 }),
@@ -60,19 +60,23 @@ test('a repeated debit or credit changes nothing and gets the same reply', () =>
         );
     },
   );
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-test('a debit or credit is cancelled by its undo, whichever of the two arrives first', () => {
-  const property = fc.property(postingPlans, fc.infiniteStream(fc.nat(1000)), (drawn, dice) => {
-    const postings = postingsOf(drawn.map((plan) => ({ ...plan, undone: true })));
-    const mixed = postings
-      .map((ask) => ({ ask, at: dice.next().value }))
-      .toSorted((a, b) => a.at - b.at)
-      .map(({ ask }) => ask);
-    expect(accountOf(after(mixed, start)).balance).toBe(BALANCE);
-  });
-  fc.assert(property);
+test('a debit or credit is cancelled by its undo, whichever of the two arrives first', async () => {
+  const property = fc.property(
+    postingPlans,
+    fc.iterator(fc.nat(1000), { minLength: Infinity }),
+    (drawn, dice) => {
+      const postings = postingsOf(drawn.map((plan) => ({ ...plan, undone: true })));
+      const mixed = postings
+        .map((ask) => ({ ask, at: dice.next().value }))
+        .toSorted((a, b) => a.at - b.at)
+        .map(({ ask }) => ask);
+      expect(accountOf(after(mixed, start)).balance).toBe(BALANCE);
+    },
+  );
+  await fc.assert(property);
 });
 
 test('an overdraft is declined, and so is its retry', () => {

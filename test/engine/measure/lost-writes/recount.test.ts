@@ -21,10 +21,10 @@ function* miscounted({ history }, lostWrites) {
   }
 }
 
-test('under drawn faults and switches of mode, the lost writes are those that a plain recount finds', () => {
+test('under drawn faults and switches of mode, the lost writes are those that a plain recount finds', async () => {
   const causes = new Set<string>();
   const caught = new Set<string>();
-  forAll(RUNS, drawnRun, (run) => {
+  await forAll(RUNS, drawnRun, (run) => {
     let recount!: Recount;
     const observers = (replicas) => [(recount = new Recount(replicas))];
     const simulation = simulated(run, undefined, { observers, chronicle: false });

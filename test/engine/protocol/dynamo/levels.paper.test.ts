@@ -60,8 +60,8 @@ const placed = fc
   );
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 9 }));
 
-test('every consistency level is satisfied exactly when Cassandra’s definition says so, for any number of datacentres', () => {
-  forAll(1000, placed, anyLevel, ([regions, answered], level) => {
+test('every consistency level is satisfied exactly when Cassandra’s definition says so, for any number of datacentres', async () => {
+  await forAll(1000, placed, anyLevel, ([regions, answered], level) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
     const required = requirement(level, owners, regionOf, regions[0]!);
@@ -70,8 +70,8 @@ test('every consistency level is satisfied exactly when Cassandra’s definition
   });
 });
 
-test('a read contacts only as many replicas as its consistency level needs', () => {
-  forAll(1000, placed, anyLevel, ([regions, live], level) => {
+test('a read contacts only as many replicas as its consistency level needs', async () => {
+  await forAll(1000, placed, anyLevel, ([regions, live], level) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
     const required = requirement(level, owners, regionOf, regions[0]!);

@@ -95,9 +95,9 @@ function owedIn(drawn: Drawn, isHedged: boolean) {
   return { owed, unanswered };
 }
 
-const answersEveryQuorum = (isHedged: boolean): void => {
+const answersEveryQuorum = async (isHedged: boolean): Promise<void> => {
   let owedAfterFaults = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(cases, (drawn) => {
       const { owed, unanswered } = owedIn(drawn, isHedged);
       owedAfterFaults += owed.filter(({ invokedAt }) => invokedAt > drawn.at).length;
@@ -108,12 +108,12 @@ const answersEveryQuorum = (isHedged: boolean): void => {
   expect(owedAfterFaults).toBeGreaterThan(100);
 };
 
-test('a request is answered if its replica can reach enough others throughout', () => {
-  answersEveryQuorum(true);
+test('a request is answered if its replica can reach enough others throughout', async () => {
+  await answersEveryQuorum(true);
 }, 600_000);
 
-test('without hedged requests, some such request is not', () => {
-  expect(() => answersEveryQuorum(false)).toThrow(/Property failed/);
+test('without hedged requests, some such request is not', async () => {
+  await expect(answersEveryQuorum(false)).rejects.toThrow(/Property failed/);
 });
 
 const meanLatencyOf = ({ history }: Simulation): number => {
@@ -123,8 +123,8 @@ const meanLatencyOf = ({ history }: Simulation): number => {
   return times.reduce((a, b) => a + b) / times.length;
 };
 
-test('without a fault, hedged requests change the latency by less than a tenth', () => {
-  fc.assert(
+test('without a fault, hedged requests change the latency by less than a tenth', async () => {
+  await fc.assert(
     fc.property(cases, (drawn) => {
       const [hedged, plain] = [true, false].map((isHedged) =>
         meanLatencyOf(simulated(healthyRun(drawn, isHedged), END)),
@@ -135,8 +135,8 @@ test('without a fault, hedged requests change the latency by less than a tenth',
   );
 }, 600_000);
 
-test('a link keeps the standard settings, in at most six characters', () => {
-  fc.assert(
+test('a link keeps the standard settings, in at most six characters', async () => {
+  await fc.assert(
     fc.property(cases, fc.nat(3), (drawn, kept) => {
       const plain = healthyRun(drawn, false);
       const [longer, shorter] = [STANDARD_SETTINGS, []].map((standard) => {

@@ -36,34 +36,42 @@ const anyPlaces = fc.array(fc.constantFrom('delhi', 'mumbai', 'bengaluru'), {
 });
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 6 }));
 
-test('the computed minimum overlap of read and write quorums matches brute force', () => {
-  forAll(1000, anyPlaces, anyLevel, anyLevel, fc.nat(), fc.nat(), (regions, w, r, at, at2) => {
-    const owners = regions.map((_, replica) => replica);
-    const regionOf = (replica: number): string => regions[replica]!;
-    const asked = (level: ConsistencyLevel, local: number): Requirement =>
-      requirement(level, owners, regionOf, regions[local % regions.length]!);
-    const [waits, asks] = [asked(w, at), asked(r, at2)];
-    const possible = (required: Requirement): boolean =>
-      shortage(required, owners, regionOf) === null;
-    if (!possible(waits) || !possible(asks)) return;
-    const oracle = Math.min(
-      ...choices(waits, regions).flatMap((some) =>
-        choices(asks, regions).map((others) => shared(some, others)),
-      ),
-    );
-    expect(fewestShared(waits, asks, owners.length)).toBe(oracle);
-    const shown = leastOverlap(waits, asks, owners, regionOf);
-    expect(shared(shown.write, shown.read)).toBe(oracle);
-    for (const [required, cover] of [
-      [waits, shown.write],
-      [asks, shown.read],
-    ] as const) {
-      expect(shortage(required, cover, regionOf)).toBeNull();
-      expect(new Set(cover).size).toBe(
-        required.reduce((sum, { requiredCount }) => sum + requiredCount, 0),
+test('the computed minimum overlap of read and write quorums matches brute force', async () => {
+  await forAll(
+    1000,
+    anyPlaces,
+    anyLevel,
+    anyLevel,
+    fc.nat(),
+    fc.nat(),
+    (regions, w, r, at, at2) => {
+      const owners = regions.map((_, replica) => replica);
+      const regionOf = (replica: number): string => regions[replica]!;
+      const asked = (level: ConsistencyLevel, local: number): Requirement =>
+        requirement(level, owners, regionOf, regions[local % regions.length]!);
+      const [waits, asks] = [asked(w, at), asked(r, at2)];
+      const possible = (required: Requirement): boolean =>
+        shortage(required, owners, regionOf) === null;
+      if (!possible(waits) || !possible(asks)) return;
+      const oracle = Math.min(
+        ...choices(waits, regions).flatMap((some) =>
+          choices(asks, regions).map((others) => shared(some, others)),
+        ),
       );
-    }
-  });
+      expect(fewestShared(waits, asks, owners.length)).toBe(oracle);
+      const shown = leastOverlap(waits, asks, owners, regionOf);
+      expect(shared(shown.write, shown.read)).toBe(oracle);
+      for (const [required, cover] of [
+        [waits, shown.write],
+        [asks, shown.read],
+      ] as const) {
+        expect(shortage(required, cover, regionOf)).toBeNull();
+        expect(new Set(cover).size).toBe(
+          required.reduce((sum, { requiredCount }) => sum + requiredCount, 0),
+        );
+      }
+    },
+  );
 });
 
 /**

@@ -50,7 +50,7 @@ function replica(self = 3, byzantine: number[] = [], seed?: number) {
     const own: object[] = [];
     const out = {
       send: (to: number, message: never) =>
-        void (to === self ? own.push(message) : sent.push({ to, message })),
+        to === self ? own.push(message) : sent.push({ to, message }),
       persist: (record: never) => journal.push(record),
       setTimer: (timer: string, wait: number) => timers.set(timer, wait),
       cancelTimer: (timer: string) => timers.delete(timer),

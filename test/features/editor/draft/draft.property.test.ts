@@ -127,10 +127,10 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 /** Problems that an edit may leave for the user to fix, such as too few or disconnected sites. */
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
-test('removing or renaming an entity in a scenario draft leaves no dangling reference', () => {
+test('removing or renaming an entity in a scenario draft leaves no dangling reference', async () => {
   const runs = sized(100, 500);
   const someEdits = fc.array(edit, { minLength: 1, maxLength: 5 });
-  forAll(runs, fc.constantFrom(...sample(SOUND, isSmall)), someEdits, (scenario, edits) => {
+  await forAll(runs, fc.constantFrom(...sample(SOUND, isSmall)), someEdits, (scenario, edits) => {
     const text = JSON.stringify(scenario);
     let draft = scenario;
     for (const [step, { what, at, to }] of edits.entries()) {

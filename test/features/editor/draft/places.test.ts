@@ -34,8 +34,8 @@ test('a new place gets a replica, and cables to the two nearest places', () => {
   expect(services['main']!.hosts).toEqual(['A', 'B', 'C', 'D']);
 });
 
-test('any four places can run, and their cut leaves two replicas and one phone on each side', () => {
-  fc.assert(
+test('any four places can run, and their cut leaves two replicas and one phone on each side', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(899), { minLength: 4, maxLength: 4 }), (spots) => {
       const draft = built(spots);
       expect([...problemsOf(draft), ...draftWarnings(draft, [])]).toEqual([]);

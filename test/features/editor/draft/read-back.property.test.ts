@@ -52,7 +52,7 @@ const edit = fc.oneof<fc.Arbitrary<Edit>[]>(
 const STARTS = [citiesDraft(), RICH, scenarioCarrying(builtInSystem('bank')!)];
 
 test('an edited scenario or system is past a limit, or reads back equal from My work and from its file', async () => {
-  const property = fc.asyncProperty(fc.nat(STARTS.length - 1), edit, async (start, change) => {
+  const property = fc.property(fc.nat(STARTS.length - 1), edit, async (start, change) => {
     const draft = change(STARTS[start]!);
     const limit = exceededLimit(draft);
     if (limit) {

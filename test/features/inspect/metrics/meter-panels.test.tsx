@@ -209,8 +209,8 @@ describe('the Metrics panel', () => {
     ]);
   });
 
-  it('shows the checker’s verdict for a session guarantee, including `unknown`', () => {
-    fc.assert(
+  it('shows the checker’s verdict for a session guarantee, including `unknown`', async () => {
+    await fc.assert(
       fc.property(fc.nat(5), fc.nat(5), fc.nat(5), (violations, readsUndecided, fresh) => {
         const session = new SessionState();
         const readsChecked = violations + readsUndecided + fresh;

@@ -126,7 +126,7 @@ describe('the `payments` preset under light traffic', () => {
   test(
     'loses no payment and reads none stale, whatever the faults and races',
     { timeout: 600_000 },
-    () => {
+    async () => {
       const property = fc.property(
         fc.integer({ min: 1, max: 1e6 }),
         fc.noBias(events),
@@ -146,7 +146,7 @@ describe('the `payments` preset under light traffic', () => {
           expect(debited).toBeLessThanOrEqual(sumOf('ok') + sumOf('unknown'));
         },
       );
-      fc.assert(property, { numRuns });
+      await fc.assert(property, { numRuns });
     },
   );
 });

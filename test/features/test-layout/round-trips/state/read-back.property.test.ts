@@ -42,8 +42,8 @@ const action = fc.oneof<fc.Arbitrary<Action>[]>(
   fc.constant((draft) => draft.edit({ levels: [] })),
 );
 
-test('whatever is done in the form, its file and its link read back equal', () => {
-  forAll(sized(100, 2000), fc.array(action, { minLength: 1, maxLength: 6 }), (actions) => {
+test('whatever is done in the form, its file and its link read back equal', async () => {
+  await forAll(sized(100, 2000), fc.array(action, { minLength: 1, maxLength: 6 }), (actions) => {
     const draft = createDraft();
     for (const act of actions) act(draft);
     const file = fileOf(draft);
