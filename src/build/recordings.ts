@@ -72,7 +72,7 @@ export function recordings(): Plugin {
   return {
     name: 'recordings',
     // Vitest's cache of modules does not know the files behind this one.
-    configureVitest: ({ experimental_defineCacheKeyGenerator: defineCacheKey }) =>
+    configureVitest: ({ defineCacheKeyGenerator: defineCacheKey }) =>
       defineCacheKey(({ id }) => (RESOLVED.includes(id) ? false : undefined)),
     resolveId: (id) => RESOLVED.find((one) => one === `\0${id}`) ?? null,
     async load(id) {
