@@ -29,23 +29,24 @@ function Flap({
   const left = box.rect.x + box.paddingLeft;
   const baseline = centreY + 0.33 * valueSize;
   return (
-    <g
+    // One text, so that voice control takes the digits for one number.
+    <text
       className="map-flap-digits"
+      y={baseline}
       fontSize={valueSize}
       opacity={faded ? 0.55 : undefined}
       aria-hidden="true"
     >
       {piecesOf(value).map(({ text, firstCell, cellCount, isWord }) => (
-        <text
+        <tspan
           key={firstCell}
           className={isWord ? 'map-flap-unit' : undefined}
           x={left + (firstCell + (isWord ? 0 : cellCount / 2)) * cell}
-          y={baseline}
         >
           {text}
-        </text>
+        </tspan>
       ))}
-    </g>
+    </text>
   );
 }
 
