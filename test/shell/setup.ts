@@ -28,6 +28,12 @@ afterEach(cleanup);
 if (typeof Element !== 'undefined' && !('setPointerCapture' in Element.prototype)) {
   Object.defineProperty(Element.prototype, 'setPointerCapture', { value: () => undefined });
 }
+// happy-dom ignores `download`, and would move the page to the file's `blob:` address.
+if (typeof HTMLAnchorElement !== 'undefined') {
+  HTMLAnchorElement.prototype.click = function () {
+    if (!this.download) HTMLElement.prototype.click.call(this);
+  };
+}
 // Finishes pending dynamic imports so that the next test file sees fully loaded modules.
 afterAll(() => vi.dynamicImportSettled());
 
