@@ -61,7 +61,8 @@ function inlineStyle(copy: Element, style: CSSStyleDeclaration): boolean {
       : STROKE_DEFAULTS;
   for (const [name, usual] of Object.entries(styles)) {
     const value = plain(style.getPropertyValue(name));
-    if (value === '' || value === usual) copy.removeAttribute(name);
+    // A `tspan` would inherit its text's value in place of the usual one.
+    if (value === '' || (value === usual && copy.localName !== 'tspan')) copy.removeAttribute(name);
     else copy.setAttribute(name, value);
   }
   return seen;
