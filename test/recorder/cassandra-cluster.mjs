@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { beside, java, needFile, needProgram, until } from './programs.mjs';
+import { beside, fromConda, java, needFile, needProgram, until } from './programs.mjs';
 
 /** The server and the driver need different versions of the same libraries, so each has a folder. */
 const jarsOf = (part) =>
@@ -21,6 +21,16 @@ export const cassandraVersions = () => ({
   server: `Cassandra ${versionOf('cassandra-server', 'cassandra-all')}`,
   driver: `Java driver ${versionOf('cassandra-driver', 'java-driver-core')}`,
 });
+
+/** Cassandra 5.0 installs a security manager, which Java no longer has since 24. */
+function serverJava() {
+  const debian = `/usr/lib/jvm/java-17-openjdk-${process.arch.replace('x64', 'amd64')}`;
+  return needFile(
+    join(process.env.CASSANDRA_JAVA_HOME ?? debian, 'bin/java'),
+    'Java 17',
+    'apt install openjdk-17-jre-headless, or set CASSANDRA_JAVA_HOME',
+  );
+}
 
 /** The packages of Java 17 whose insides the server uses. */
 const OPENED = [
@@ -76,7 +86,7 @@ export async function startNode(server, servers, { dataCentre = 'dc1', yaml }) {
   write('logback.xml', LOGBACK);
   const jars = jarsOf('cassandra-server');
   const child = server.start([
-    ...java('512m'),
+    ...java('512m', serverJava()),
     `-javaagent:${join(jars, jarOf('cassandra-server', 'jamm'))}`,
     ...OPENED.map((name) => `--add-opens=${name}=ALL-UNNAMED`),
     `-Dcassandra.config=file://${server.home}/cassandra.yaml`,
@@ -101,9 +111,13 @@ export async function startNode(server, servers, { dataCentre = 'dc1', yaml }) {
 /** Compiles a client of `clients/` into `folder`, where the driver can find its classes, and returns its command. */
 export function compileClient(name, folder) {
   const path = `${folder}:${jarsOf('cassandra-driver')}/*`;
-  const javac = needProgram('javac', 'apt install openjdk-17-jdk-headless');
-  execFileSync(javac, ['-d', folder, '-cp', path, beside(`clients/${name}.java`)], {
-    stdio: 'pipe',
-  });
+  const javac = needProgram('javac', fromConda('openjdk=25'));
+  execFileSync(
+    javac,
+    ['--release', '25', '-d', folder, '-cp', path, beside(`clients/${name}.java`)],
+    {
+      stdio: 'pipe',
+    },
+  );
   return [...java('128m'), '-cp', path, `recorder.${name}`];
 }

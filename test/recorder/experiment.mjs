@@ -26,7 +26,7 @@ function createHistory() {
     text: () => lines.join(''),
     worstLagMs: () => Math.round(worstLagMs),
     async at(ms) {
-      await sleep(start + ms - performance.now());
+      await sleep(Math.max(0, start + ms - performance.now()));
       worstLagMs = Math.max(worstLagMs, performance.now() - start - ms);
     },
     /** As in Jepsen, a fault is logged before and after it is made. */

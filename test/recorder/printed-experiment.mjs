@@ -64,7 +64,7 @@ async function run({ report, folder }) {
     const start = performance.now();
     const writes = [];
     for (let turn = 0; turn * TURN_MS < lengthMs; turn++) {
-      await sleep(start + turn * TURN_MS - performance.now());
+      await sleep(Math.max(0, start + turn * TURN_MS - performance.now()));
       const sentMs = Math.round(performance.now() - start);
       const send = async ({ id }, i) => {
         const query = TABLES[data].write(`${id}-${turn % KEYS}`, turn);

@@ -36,8 +36,8 @@ export const versionOf = (program) =>
   /\d+\.\d+(\.\d+)?/.exec(execFileSync(program, ['--version'], { encoding: 'utf8' }))[0];
 
 /** Small and quick to start, since a dozen virtual machines may share two cores. */
-export const java = (heap) => [
-  needProgram('java', 'apt install openjdk-17-jdk-headless'),
+export const java = (heap, program = needProgram('java', fromConda('openjdk=25'))) => [
+  program,
   `-Xmx${heap}`,
   '-XX:+UseSerialGC',
   '-XX:TieredStopAtLevel=1',
