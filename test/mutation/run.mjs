@@ -88,7 +88,6 @@ async function hunt(sources) {
   for (const file of [found, times]) writeFileSync(file, '');
   Object.assign(process.env, { FOUND: found, TIMES: times });
   const vitest = await createVitest(
-    'test',
     {
       root,
       config: false,
