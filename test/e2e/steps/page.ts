@@ -181,7 +181,9 @@ export async function goTo(on: On, target: PanelId): Promise<Locator> {
     await page.getByRole('button', { name: titles[target]! }).click();
   } else await follow(titles[target] ?? CATALOGUES[language].navigation.playground);
   if (target === 'operate') await page.locator('.layout-inputs button').last().click();
-  if (target !== 'playground') await expect(fullPage(on)).toHaveAttribute('data-page', target);
+  // The playground's code may still be loading, and until then the address is that of the page before.
+  if (target === 'playground') await expect(fullPage(on)).toHaveCount(0);
+  else await expect(fullPage(on)).toHaveAttribute('data-page', target);
   return fullPage(on);
 }
 
