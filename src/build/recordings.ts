@@ -72,8 +72,8 @@ export function recordings(): Plugin {
   return {
     name: 'recordings',
     // Vitest's cache of modules does not know the files behind this one.
-    configureVitest: ({ defineCacheKeyGenerator: defineCacheKey }) =>
-      defineCacheKey(({ id }) => (RESOLVED.includes(id) ? false : undefined)),
+    configureVitest: ({ defineCacheKeyGenerator }) =>
+      defineCacheKeyGenerator(({ id }) => (RESOLVED.includes(id) ? false : undefined)),
     resolveId: (id) => RESOLVED.find((one) => one === `\0${id}`) ?? null,
     async load(id) {
       if (!RESOLVED.includes(id)) return null;

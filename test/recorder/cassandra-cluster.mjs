@@ -22,7 +22,7 @@ export const cassandraVersions = () => ({
   driver: `Java driver ${versionOf('cassandra-driver', 'java-driver-core')}`,
 });
 
-/** Cassandra 5.0 installs a security manager, which Java no longer has since 24. */
+/** Cassandra 5.0 fails at startup on Java 25. */
 function serverJava() {
   const debian = `/usr/lib/jvm/java-17-openjdk-${process.arch.replace('x64', 'amd64')}`;
   return needFile(
