@@ -139,7 +139,7 @@ if (failed) {
 
   const keyOf = ({ isProve, seed }) => `${isProve} ${seed}`;
   for (const key of new Set(failures.map(keyOf))) {
-    const alike = failures.filter((one) => keyOf(one) === key);
+    const alike = failures.filter((failure) => keyOf(failure) === key);
     await execute(planOfFailures(alike), alike[0], alike);
   }
 } else if (changed) {
@@ -159,7 +159,8 @@ if (existsSync(TIMES))
 
 const withCause = (one) => [nameOf(one), ...(one.cause?.split('\n') ?? [])].join('\n    ');
 const withStatus = (wanted) => results.filter(({ status }) => status === wanted).map(withCause);
-const [flaky, failures] = [withStatus('flaky'), withStatus('failed')];
+const flaky = withStatus('flaky');
+const failures = withStatus('failed');
 if (flaky.length > 0) heading(`flaky: more than ${MOST_FLAKY} fail the run`);
 // `.ci/run` collects these lines, and reads the last one.
 for (const name of flaky) log(`passed on a retry: ${name}`);

@@ -44,7 +44,8 @@ export class RunOpener implements Opener {
 
   openFirstRun(): void {
     const { address, storage } = this.app.ports;
-    const [fragment, ownRunId] = [address.read(), address.readOwnRunId?.()];
+    const fragment = address.read();
+    const ownRunId = address.readOwnRunId?.();
     const nothingSaved = ownRunId === undefined && (!this.openingSeen || !this.app.ownRun.exists);
     if (fragment === '' && nothingSaved && !readRunText(storage, UNFINISHED_KEY)) this.begin(null);
     else {

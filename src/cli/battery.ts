@@ -83,7 +83,8 @@ function plainLines(
 ): string[] {
   const { plan, runs: all } = found;
   const { battery: messages, checklist } = w.messages;
-  const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets, found.table)];
+  const tests = testsOf(all, targets);
+  const answers = checklistOf(plan, all, targets, found.table);
   const linkLine = (one: BatteryRun | null, indent: string): string[] =>
     one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
   return [
@@ -97,9 +98,9 @@ function plainLines(
       '',
       testHeading(w, test),
       ...(test.runs.length === 0 ? [`  ${messages.untested}`] : []),
-      ...test.runs.flatMap((one) => {
-        const { title, text } = batteryRunText(w, one);
-        return [`  ${title}: ${text}`, ...linkLine(one, '    ')];
+      ...test.runs.flatMap((run) => {
+        const { title, text } = batteryRunText(w, run);
+        return [`  ${title}: ${text}`, ...linkLine(run, '    ')];
       }),
     ]),
     '',
@@ -107,10 +108,10 @@ function plainLines(
     availabilityLegend(w, targets),
     '',
     checklist.title,
-    ...answers.flatMap((one) => [
-      `  ${checklist.questions[one.name]}`,
-      `    ${checklist.answers[one.answer]}. ${answerText(w, one, plan, all)}`,
-      ...linkLine(isAboutSafety(one.name) ? one.run : null, '    '),
+    ...answers.flatMap((answer) => [
+      `  ${checklist.questions[answer.name]}`,
+      `    ${checklist.answers[answer.answer]}. ${answerText(w, answer, plan, all)}`,
+      ...linkLine(isAboutSafety(answer.name) ? answer.run : null, '    '),
     ]),
     '',
     checklist.team,
@@ -137,13 +138,15 @@ async function runBattery({
   );
   const { plan, runs: all, table, change } = found;
   const goalStatus = goalStatusOf(table, goal);
-  const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets, table)];
+  const tests = testsOf(all, targets);
+  const answers = checklistOf(plan, all, targets, table);
   const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
     [
-      ...tests.filter((one) => one.availability === verdict),
+      ...tests.filter((test) => test.availability === verdict),
       ...answers.filter((one) => one.answer === answer),
     ].map(({ name }) => name);
-  const [missed, met] = [namesWith('missed', 'no'), namesWith('met', 'yes')];
+  const missed = namesWith('missed', 'no');
+  const met = namesWith('met', 'yes');
   // What is required by name must have been tested, or a pipeline would pass on nothing.
   const untested = tests.filter(({ verdict }) => verdict === 'untested');
   const unmet = new Set([
@@ -152,7 +155,8 @@ async function runBattery({
     ...(values.strict && hasLoss(found, chosen.scenario) ? ['nothing-lost'] : []),
     ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
   ]);
-  const [scenario, seed] = [chosen.scenario.name, chosen.run.seed];
+  const scenario = chosen.scenario.name;
+  const seed = chosen.run.seed;
   const json = () => ({
     scenario,
     seed,
@@ -165,13 +169,13 @@ async function runBattery({
     toMs: inMs(plan.to),
     tests: tests.map(({ runs, ...test }) => ({
       ...test,
-      runs: runs.map((one) => runJson(one, targets)),
+      runs: runs.map((run) => runJson(run, targets)),
     })),
-    checklist: answers.map((one) => ({
-      name: one.name,
-      answer: one.answer,
-      text: forTerminal(answerText(w, one, plan, all)),
-      run: one.run && runJson(one.run, targets),
+    checklist: answers.map((answer) => ({
+      name: answer.name,
+      answer: answer.answer,
+      text: forTerminal(answerText(w, answer, plan, all)),
+      run: answer.run && runJson(answer.run, targets),
     })),
     worst: worstAnswerOf(answers),
     missed,

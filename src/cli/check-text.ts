@@ -46,7 +46,7 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
     verdict,
     operations,
     firstBad: judged.violationEvent ?? firstBad,
-    witness: proof && proof.operations.map((one) => witnessJson(one, proof)),
+    witness: proof && proof.operations.map((operation) => witnessJson(operation, proof)),
     explanation: explanation && explanationSentences(words, explanation).join(' '),
     steps,
     counts: judged.counts ?? {},

@@ -114,7 +114,8 @@ export type DroppedRequests = Pick<
 >;
 
 export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
-  const [skipped, fullKeys] = [skippedOf(simulation), fullKeysOf(simulation)];
+  const skipped = skippedOf(simulation);
+  const fullKeys = fullKeysOf(simulation);
   const interventionWarnings = simulation.interventionWarnings.map(({ at, ...warning }) => ({
     ...warning,
     atMs: at / 1000,

@@ -65,8 +65,8 @@ export async function testProtocol(
   const warnings = await findSourceWarnings(input.custom.source);
   const notes = [
     ...(problem ? [protocolProblemText(words.problems, problem)] : []),
-    ...warnings.map((one) =>
-      words.warnings.line({ text: protocolWarningText(words.problems, one) }),
+    ...warnings.map((warning) =>
+      words.warnings.line({ text: protocolWarningText(words.problems, warning) }),
     ),
   ];
   const ending = {

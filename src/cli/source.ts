@@ -72,7 +72,9 @@ const placeOf = (path: string, words: CliWords, parameters: Problem['parameters'
 function invalidFileError(path: string, words: CliWords, problems: readonly Problem[]): UsageError {
   const lines = problems
     .slice(0, MOST_PROBLEMS)
-    .map((one) => `${placeOf(path, words, one.parameters)}: ${problemLine(words, one)}`);
+    .map(
+      (problem) => `${placeOf(path, words, problem.parameters)}: ${problemLine(words, problem)}`,
+    );
   const more = problems.length - lines.length;
   if (more > 0) lines.push(words.warnings.more({ fieldCount: String(more) }));
   const [first = '', ...others] = lines;

@@ -11,7 +11,8 @@ export function withSuggestion(
   { usage }: CliWords,
 ): string {
   const bare = (name: string): string => name.replace(/^-+/, '').toLowerCase();
-  const [word, names] = [bare(typed), known.map(bare)];
+  const word = bare(typed);
+  const names = known.map(bare);
   if (word.length < 3) return message;
   const completions = names.filter((name) => name.startsWith(word));
   // Edit distance counts two swapped letters as two slips, so "sede" would be as close to "mode" as to "seed".

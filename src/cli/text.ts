@@ -104,7 +104,8 @@ function latestFaultRows(
 ): [string, string][] {
   if (!latestFault) return [];
   const { sinceMs, untilMs, faults, bySide } = latestFault;
-  const [since, until] = [Math.round(sinceMs * 1000), untilMs && Math.round(untilMs * 1000)];
+  const since = Math.round(sinceMs * 1000);
+  const until = untilMs && Math.round(untilMs * 1000);
   const name = windowName(words, { kind: 'fault', since, until, faults }, simulatedMs * 1000);
   return [
     [words.report.latestFault, name.replaceAll('\u00a0', ' ')],

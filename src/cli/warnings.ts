@@ -126,7 +126,7 @@ function modeIgnored(
 
 function changedByLayout(run: Run, scenario: Scenario, { warnings }: CliWords): string[] {
   const named = absentFrom(scenario, run).filter((id) =>
-    run.interventions.some((one) => withoutAbsent(one, [id]) !== one),
+    run.interventions.some((intervention) => withoutAbsent(intervention, [id]) !== intervention),
   );
   return [
     ...settingsChangedByLayout(scenario, run).map(({ path, applied }) =>

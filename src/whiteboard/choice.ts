@@ -36,8 +36,10 @@ export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'c
 export function mainRequests({ offers, verdicts, puzzle }: BoardView): ClientRequest[] {
   const keys = verdicts.requests.map(({ op }) => op.key);
   const readKey = keys.includes('x') ? 'x' : (keys[0] ?? 'x');
-  const requests = offers.actions.flatMap((one) => (one.kind === 'request' ? one.request : []));
-  if (puzzle) return [...new Map(requests.map((one) => [one.kind, one])).values()];
+  const requests = offers.actions.flatMap((action) =>
+    action.kind === 'request' ? action.request : [],
+  );
+  if (puzzle) return [...new Map(requests.map((request) => [request.kind, request])).values()];
   return [
     requests.find(({ kind, key }) => kind === 'change' && key === 'x'),
     requests.find(({ kind, key }) => kind === 'check' && key === readKey),

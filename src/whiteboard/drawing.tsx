@@ -34,8 +34,10 @@ function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsP
       <Sketch isDown={isDown} />
       {!view.puzzle && !choice && <ValueEditors layout={layout} />}
       {isDown && <Envelopes layout={layout} />}
-      {!isCompact && <LaneEnds {...{ layout, emsPerRem }} />}
-      {!isCompact && choice && <Targets key={JSON.stringify(choice)} {...{ choice, placeOf }} />}
+      {!isCompact && <LaneEnds layout={layout} emsPerRem={emsPerRem} />}
+      {!isCompact && choice && (
+        <Targets key={JSON.stringify(choice)} choice={choice} placeOf={placeOf} />
+      )}
     </>
   );
 }
@@ -71,7 +73,8 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
   return (
     <div ref={box} className="board-drawing">
       <SpaceTimeDiagram
-        {...{ context, runs }}
+        context={context}
+        runs={runs}
         direction={isDown ? 'down' : 'right'}
         hasLegend={!isCompact}
         grows={!isSlide}

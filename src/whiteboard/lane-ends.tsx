@@ -24,8 +24,12 @@ function ClientButtons({
   const context = useBoard();
   const { view, text, nameOf } = context;
   const chosen = useBoardState((state) => state.choice);
-  const isWaiting = view.verdicts.requests.some((one) => one.client === client && one.wait);
-  const canAsk = view.offers.actions.some((one) => one.kind === 'request' && one.client === client);
+  const isWaiting = view.verdicts.requests.some(
+    (request) => request.client === client && request.wait,
+  );
+  const canAsk = view.offers.actions.some(
+    (action) => action.kind === 'request' && action.client === client,
+  );
   const isStranded = !canAsk && !view.puzzle && !view.offers.isFull;
   return (
     <fieldset className="board-client" style={style} aria-label={nameOf(client)}>
@@ -62,11 +66,13 @@ export function LaneEnds({
   const isChoosing = useBoardState(({ choice }) => choice !== null);
   const { lanes } = view.diagram;
   const { acrossOf, pitch } = layout;
-  const [row, height] = [ROW * emsPerRem, pitch * lanes.length];
+  const row = ROW * emsPerRem;
+  const height = pitch * lanes.length;
   const at = (across: number): CSSProperties => ({ top: `${(100 * across) / height}%` });
   // The messages share the room between the first client and the second.
   const second = lanes.findIndex(({ kind }, lane) => lane > 0 && kind === 'client');
-  const [least, most] = [acrossOf(0) + row, second < 0 ? height - row / 2 : acrossOf(second) - row];
+  const least = acrossOf(0) + row;
+  const most = second < 0 ? height - row / 2 : acrossOf(second) - row;
   const mostRows = Math.max(2, Math.floor((most - least) / row) + 1);
   const { messages } = view.offers;
   const current = messages.filter(({ isLate }) => !isLate);

@@ -34,7 +34,8 @@ const DOWN = { widthPx: 480, lanes: 8 };
 export function WhiteboardPage() {
   const { app, words, language } = useShell();
   const board = whiteboardOf(app);
-  const [text, diagramWords] = [usePanelChunk(loadBoardMessages), useDiagramWords()];
+  const text = usePanelChunk(loadBoardMessages);
+  const diagramWords = useDiagramWords();
   const view = useStore(board.store, (state) => state.view);
   const puzzle = view?.puzzle;
   const hasFailed = useStore(board.store, ({ notice }) => notice?.kind === 'failed');
@@ -50,7 +51,7 @@ export function WhiteboardPage() {
   const context = useMemo((): BoardContext | null => {
     if (!view || !text) return null;
     const isClient = (id: string) =>
-      view.diagram.lanes.some((one) => one.id === id && one.kind === 'client');
+      view.diagram.lanes.some((lane) => lane.id === id && lane.kind === 'client');
     const nameOf = (id: string) =>
       view.labels.names?.[id] ?? (isClient(id) ? personName : shortPlaceName)(words, id);
     const isDown = isPhone && view.diagram.lanes.length <= DOWN.lanes;

@@ -29,7 +29,8 @@ export function meaningOf(
     const isCut = isBetweenLanes && alongPx >= LEAST_CUT_PX && cutsBetweenReplicas(view).length > 0;
     return isCut ? { action: { kind: 'cut', side } } : null;
   }
-  const [sender, receiver] = [lanes[Math.round(from)], lanes[Math.round(to)]];
+  const sender = lanes[Math.round(from)];
+  const receiver = lanes[Math.round(to)];
   const arriving = view.offers.messages.filter((one) => one.to === receiver && !one.blockedBy);
   // A waiting message is drawn in the gap beside its receiver, and can be pulled from there.
   const isPulled = isInGap(from) && Math.abs(from - Math.round(to)) < 1;

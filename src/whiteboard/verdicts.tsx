@@ -14,7 +14,7 @@ function violationText(context: BoardContext, violation: BoardViolation): string
   const { view, text, nameOf } = context;
   const { kind, key, isAppliedTwice } = violation;
   const [blamed, other] = [violation.blame, violation.other].map((id) =>
-    view.verdicts.requests.find((one) => one.id === id),
+    view.verdicts.requests.find((request) => request.id === id),
   );
   const own = { name: nameOf(blamed!.client), value: valueText(context, key, blamed!.read) };
   const sentences = text.violation;
@@ -82,7 +82,9 @@ function useAvailability() {
   const { requests, availability } = context.view.verdicts;
   const { asked, answered, unanswered } = availability;
   const isDenied = unanswered > 0 || requests.some(({ wait }) => wait === 'cut');
-  const detail = [...new Set(requests.map((one) => statusText(context, one)))].join(' ').trim();
+  const detail = [...new Set(requests.map((request) => statusText(context, request)))]
+    .join(' ')
+    .trim();
   if (asked === 0) return { headline: context.text.noRequests, detail };
   const counts = outcomes.answered({ answered, closed: asked });
   if (isDenied) return { tone: 'bad', headline: `✕ ${counts}`, detail };

@@ -31,7 +31,8 @@ function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
 describe('two browser tabs with the app open', () => {
   test('each tab restores its own run after a reload, even a run that is too large for a share link', () => {
     const saved = new Map<string, string>();
-    const [first, second] = [openTab(saved), openTab(saved)];
+    const first = openTab(saved);
+    const second = openTab(saved);
     first.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'first' }));
     second.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'second' }));
     for (const harness of [first, second]) rest(harness);
@@ -47,7 +48,8 @@ describe('two browser tabs with the app open', () => {
 
   test('preferences changed in either tab are merged', () => {
     const saved = new Map<string, string>();
-    const [first, second] = [openTab(saved), openTab(saved)];
+    const first = openTab(saved);
+    const second = openTab(saved);
     first.app.actions.setTheme('dark');
     second.app.actions.setLanguage('hi');
     first.app.save();
@@ -78,8 +80,10 @@ describe('two browser tabs with the app open', () => {
 
   test('running a scenario from the editor in one tab keeps the other tab’s unsaved draft', () => {
     const saved = new Map<string, string>();
-    const [first, second] = [openTab(saved), openTab(saved)];
-    const [one, other] = [editorOf(first.app), editorOf(second.app)];
+    const first = openTab(saved);
+    const second = openTab(saved);
+    const one = editorOf(first.app);
+    const other = editorOf(second.app);
     one.edit(null, (draft) => ({ ...draft, name: 'one' }));
     other.edit(null, (draft) => ({ ...draft, name: 'other' }));
     one.markAsRun();

@@ -3,4 +3,4 @@ import type { Run } from '../../src/library.ts';
 
 /** A run's settings, without those that every new playground run has. */
 export const chosenSettings = ({ settings }: Run): Run['settings'] =>
-  settings.filter(({ path }) => STANDARD_SETTINGS.every((one) => one.path !== path));
+  settings.filter(({ path }) => STANDARD_SETTINGS.every((setting) => setting.path !== path));

@@ -128,7 +128,7 @@ class Model {
     expect(screenOf(next.state), 'the plain address').toEqual(this.latest.screen);
     if (this.latest.isPlainCp) expect(isChangedCp(next.state)).toBe(false);
     const playgrounds = this.shown.kind === 'other' ? [next.state] : [state, next.state];
-    for (const { mode, summary } of playgrounds.filter((one) => !isChangedCp(one)))
+    for (const { mode, summary } of playgrounds.filter((playground) => !isChangedCp(playground)))
       if (mode === 'cp') expect(summary.wholeRun.anomalies, 'anomalies under CP').toBe(0);
   }
 }
@@ -304,7 +304,7 @@ const moves = [
   command(
     'switch the tab',
     async (model) => {
-      model.front = model.tabs.find((one) => one !== model.front)!;
+      model.front = model.tabs.find((tab) => tab !== model.front)!;
       model.tab.bringToFront();
       await model.tab.rest();
     },

@@ -50,7 +50,7 @@ test('the announcer is the only polite live region of the app', () => {
 // Stylesheets load on demand and stay, so such a clash shows only after both screens were visited.
 test('no two folders define the same CSS class', () => {
   const folders = new Map<string, Set<string>>();
-  for (const file of sources.filter((one) => one.endsWith('.css')))
+  for (const file of sources.filter((source) => source.endsWith('.css')))
     for (const [name] of readFileSync(file, 'utf8').matchAll(/^\.[\w-]+(?= \{)/gm))
       folders.set(name, (folders.get(name) ?? new Set()).add(dirname(named(file))));
   expect([...folders].filter(([, { size }]) => size > 1)).toEqual([]);

@@ -54,7 +54,8 @@ interface PhoneSpeed {
 /** Bisects the rate until `indexAt` is near the low tier's. A machine that is slower than that keeps the rate 1. */
 export async function bisectRate(indexAt: (rate: number) => Promise<number>) {
   const unslowedIndex = await indexAt(1);
-  let [low, high] = [1, (1.5 * unslowedIndex) / LOW_TIER_INDEX];
+  let low = 1;
+  let high = (1.5 * unslowedIndex) / LOW_TIER_INDEX;
   let found = { rate: 1, index: unslowedIndex };
   const offBy = ({ index }: typeof found) => Math.abs(index - LOW_TIER_INDEX);
   if (unslowedIndex <= LOW_TIER_INDEX) return { ...found, unslowedIndex };

@@ -22,7 +22,9 @@ test('a comparison gives the other commit’s figure and the ratio, or why it ha
 });
 
 test('every measure belongs to one row, and the page on speed gives every budget once', () => {
-  const named = Object.values(ROWS).flatMap(({ measures }) => measures.map((one) => `${one}.ts`));
+  const named = Object.values(ROWS).flatMap(({ measures }) =>
+    measures.map((measure) => `${measure}.ts`),
+  );
   expect(named.sort()).toEqual(readdirSync(new URL('measures', import.meta.url)).sort());
   const page = readFileSync(new URL('README.md', import.meta.url), 'utf8');
   for (const { budgets } of Object.values(ROWS))

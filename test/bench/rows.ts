@@ -185,7 +185,8 @@ export function judge(name: RowName, measured: Measured): Result {
 export function describe(name: RowName, result: Result): string {
   const { figures, budgets, missed, against, error } = result;
   const lines = Object.keys({ ...budgets, ...figures }).map((figure) => {
-    const [value, then] = [figures[figure], against?.figures[figure]];
+    const value = figures[figure];
+    const then = against?.figures[figure];
     const notes = [
       figure in budgets && `at most ${budgets[figure]}`,
       missed.includes(figure) && 'missed',

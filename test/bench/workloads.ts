@@ -84,10 +84,8 @@ const keyed =
 
 const register = (others: readonly string[]): RequestGenerator =>
   keyed('read', null, (store, key) => {
-    const [f, made] = [
-      others[store.randomBelow(others.length + 1)] ?? 'write',
-      store.nextUniqueValue(),
-    ];
+    const f = others[store.randomBelow(others.length + 1)] ?? 'write';
+    const made = store.nextUniqueValue();
     const now = (): unknown => store.get(key, null);
     if (f === 'write') return { f, value: made, apply: () => store.set(key, made, made) };
     if (f === 'update') return { f, value: made, apply: () => store.set(key, made, [now(), made]) };
@@ -158,7 +156,8 @@ const bank: RequestGenerator = (store) => {
   const now = () => store.get<Readonly<Record<string, number>>>('', BALANCES);
   if (store.randomBelow(2) === 0) return { f: 'read', key: null, value: null, apply: now };
   const at = store.randomBelow(ACCOUNTS.length);
-  const [from, to] = [ACCOUNTS[at]!, ACCOUNTS[(at + 1 + store.randomBelow(4)) % ACCOUNTS.length]!];
+  const from = ACCOUNTS[at]!;
+  const to = ACCOUNTS[(at + 1 + store.randomBelow(4)) % ACCOUNTS.length]!;
   const value = { from, to, amount: 1 + store.randomBelow(5) };
   const apply = (): unknown => {
     const moved = { [from]: now()[from]! - value.amount, [to]: now()[to]! + value.amount };
@@ -168,7 +167,8 @@ const bank: RequestGenerator = (store) => {
 };
 
 const mutex: RequestGenerator = (store) => {
-  const [key, takes] = [store.key(true), store.randomBelow(2) === 0];
+  const key = store.key(true);
+  const takes = store.randomBelow(2) === 0;
   const apply = () => (store.get(key, false) === takes ? undefined : store.set(key, takes, null));
   return { f: takes ? 'acquire' : 'release', key, value: null, apply };
 };

@@ -11,7 +11,7 @@ test('a warning about some of many runs names the first seed that it applies to'
   const plain = triangle({}, { duration: ms(2000), timeline });
   // Under some seeds the first payment is still open when the second is due.
   const access = { kind: 'uniform', min: ms(1), max: ms(100) } as const;
-  const scenario = { ...plain, clients: plain.clients.map((one) => ({ ...one, access })) };
+  const scenario = { ...plain, clients: plain.clients.map((client) => ({ ...client, access })) };
   const skips = Array.from({ length: 20 }, (_, seed) =>
     Boolean(reported(scenario, [], { seed }).report.skipped),
   );

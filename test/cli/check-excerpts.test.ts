@@ -141,7 +141,7 @@ test.each(['{:stats {:count 9}, :valid? :unknown}', '{"valid?": true, "stats": {
 const startingAt = (index: number, ...operations: readonly object[]): string =>
   JSON.stringify(
     operations
-      .flatMap((one) => ['invoke', 'ok'].map((type) => ({ process: 0, type, ...one })))
+      .flatMap((operation) => ['invoke', 'ok'].map((type) => ({ process: 0, type, ...operation })))
       .map((event, at) => ({ ...event, index: index + at })),
   );
 

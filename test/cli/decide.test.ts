@@ -9,7 +9,8 @@ vi.setConfig({ testTimeout: 300_000 });
 
 const { folder } = scratchFolder();
 
-const [FORMULA, MARKUP] = ['=1+1', '<img src=x>, "B"'];
+const FORMULA = '=1+1';
+const MARKUP = '<img src=x>, "B"';
 const table = join(folder, 'table.tsv');
 writeFileSync(table, `\t${FORMULA}\t${MARKUP}\tC\n${FORMULA}\t\t20\n${MARKUP}\t20\t\t30\nC\n`);
 const decide = (...options: string[]) =>

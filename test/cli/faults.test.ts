@@ -24,7 +24,8 @@ const scenario: Scenario = {
 };
 
 test('a scenario file’s faults appear as spans in the exported trace', async () => {
-  const [file, trace] = [join(folder, 'hard-day.json'), join(folder, 'trace.json')];
+  const file = join(folder, 'hard-day.json');
+  const trace = join(folder, 'trace.json');
   writeFileSync(file, JSON.stringify(scenario));
   const simulate = async (...options: string[]): Promise<Record<string, unknown>> => {
     const { stdout, stderr, code } = await command(['simulate', ...options, '--json']);

@@ -199,7 +199,8 @@ test('the server lists its Wi-Fi addresses before those of containers and VPNs',
 });
 
 test('--open passes the server’s URL to the browser', async () => {
-  const [browser, opened] = [join(folder, 'browser'), join(folder, 'opened')];
+  const browser = join(folder, 'browser');
+  const opened = join(folder, 'opened');
   writeFileSync(browser, `#!/bin/sh\nprintf %s "$1" > "${opened}"\n`, { mode: 0o755 });
   vi.stubEnv('BROWSER', browser);
   const address = await started('--open');

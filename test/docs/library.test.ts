@@ -30,7 +30,8 @@ test('the manual’s scenario, with each timeline that it shows, runs in the lib
   const timelines = changes.filter(({ services }) => !services);
   expect(timelines).not.toEqual([]);
   for (const written of [{}, ...timelines].map((change) => ({ ...base, ...change }))) {
-    const [parsed, read] = [library.parseScenario(written), readRunFile(JSON.stringify(written))];
+    const parsed = library.parseScenario(written);
+    const read = readRunFile(JSON.stringify(written));
     if (!parsed.ok || !read.ok) throw new Error(JSON.stringify([parsed, read]));
     const [hash, fromFile] = [parsed.value, read.file.run.scenario].map((scenario) => {
       const simulation = library.createSimulation({ ...read.file.run, scenario });

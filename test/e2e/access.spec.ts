@@ -43,7 +43,8 @@ const smallTargets = (page: Page, controls: string, least: number): Promise<stri
       return [...document.querySelectorAll<HTMLElement>(selector)].flatMap((control) => {
         control.scrollIntoView({ block: 'nearest' });
         const box = control.getBoundingClientRect();
-        const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+        const x = box.x + box.width / 2;
+        const y = box.y + box.height / 2;
         if (box.width <= 1 || !hit(control, x, y)) return [];
         const all =
           hit(control, x - reach, y) &&

@@ -120,7 +120,8 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await page.keyboard.press('0');
   await activate(visit, 'writes');
   const expectFigures = async (): Promise<void> => {
-    const [cp, ap] = [system(page, 1, 2), system(page, 2, 2)];
+    const cp = system(page, 1, 2);
+    const ap = system(page, 2, 2);
     await expect(ap.getByRole('figure')).toContainText('Asha pays ₹400: confirmed, then lost');
     await expect(ap.getByText(words.outcome.lost)).toBeVisible();
     await expect(row(ap, 'consistency')).toContainText('1 payment erased');
@@ -251,7 +252,8 @@ test('on a small screen, a swipe or a button switches between two compared runs 
   page,
 }) => {
   const visit = await compared(page);
-  const [first, second] = [system(page, 1, 2), system(page, 2, 2)];
+  const first = system(page, 1, 2);
+  const second = system(page, 2, 2);
   await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
   await expect(second.locator('.map-stage')).not.toBeInViewport();
   const phones = await first.getByRole('list').boundingBox();

@@ -98,7 +98,8 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
   }
   await expect(consistency(visit)).toHaveText(live.consistency.guaranteed);
   await expect(row(visit, 'latency')).toContainText(/\d\sms/);
-  const [small, large] = [availability(visit, minority), availability(visit, majority)];
+  const small = availability(visit, minority);
+  const large = availability(visit, majority);
 
   await test.step('CP: the minority is unavailable and the majority available', async () => {
     if (user.way === 'keyboard') await page.keyboard.press('1');

@@ -238,7 +238,9 @@ test('every slider of the essay follows a finger and the keys, and lets a swipe 
     await slider.press('Home');
     await slider.evaluate((input) => input.scrollIntoView({ block: 'center' }));
     const { x, y, width, height } = (await slider.boundingBox())!;
-    const [middle, level, top] = [x + width / 2, y + height / 2, await scrolled()];
+    const middle = x + width / 2;
+    const level = y + height / 2;
+    const top = await scrolled();
     const upwards = await slider.evaluate((input) => (input.closest('[dir=rtl]') ? -1 : 1));
     const last = (await slider.getAttribute('max'))!;
     await swipe(middle, level, (upwards * width) / 2, 0);

@@ -96,7 +96,7 @@ test('under a sub-path, a translation is downloaded only when selected, language
   const html = page.locator('html');
   // Selecting a language loads two chunks, one for the page and one for the open panel.
   const fetched = () => [
-    ...new Set(requests.flatMap((one) => /\.(hi-latn|hi)-[^/]*\.js$/.exec(one)?.[1] ?? [])),
+    ...new Set(requests.flatMap((request) => /\.(hi-latn|hi)-[^/]*\.js$/.exec(request)?.[1] ?? [])),
   ];
   const choose = async (language: Language): Promise<void> => {
     await button({ page }, LANGUAGE_CHOICES.find(({ id }) => id === language)!.name).click();
@@ -107,7 +107,7 @@ test('under a sub-path, a translation is downloaded only when selected, language
   await openFreePlay(page, `${url}?embed`);
   await payOnce(page);
   // A second worker precomputes another mode, so count distinct URLs.
-  expect(new Set(requests.filter((each) => /worker/.test(each))).size).toBe(1);
+  expect(new Set(requests.filter((request) => /worker/.test(request))).size).toBe(1);
   await expect(html).toHaveAttribute('lang', 'en');
   expect(fetched()).toEqual([]);
 
@@ -117,7 +117,7 @@ test('under a sub-path, a translation is downloaded only when selected, language
   expect(fetched()).toEqual(['hi-latn']);
   await choose('hi');
   expect(fetched()).toEqual(['hi-latn', 'hi']);
-  expect(requests.filter((each) => !each.startsWith(url))).toEqual([]);
+  expect(requests.filter((request) => !request.startsWith(url))).toEqual([]);
   expect(troubles).toEqual([]);
 
   const dark = await background();

@@ -43,7 +43,7 @@ test('until its script arrives, every address but the opening’s shows a sign o
 }) => {
   await page.route(/assets\/.*\.js$/, (route) => route.abort());
   const link = `#${fragmentOf(runOf('ap'), 0)}`;
-  for (const address of [link, '?india', ...PAGE_RECORDS.map((one) => `?${one.address}`)]) {
+  for (const address of [link, '?india', ...PAGE_RECORDS.map((record) => `?${record.address}`)]) {
     await page.goto('about:blank');
     await page.goto(`/${address}`);
     await expect(page.getByRole('progressbar', { name: en.app.loading }), address).toBeVisible();

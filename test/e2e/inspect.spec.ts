@@ -25,10 +25,8 @@ test('Requests explains a stale read, which is listed with the map, the mode and
   await expect(drawer.getByText(/out of date, and \d+ writes? behind/)).toBeInViewport();
   await expect(page.getByRole('radio', { name: /^AP/ })).toBeInViewport();
   await expect(drawer.getByText('Not linearizable')).toBeInViewport();
-  const [map, box] = [
-    (await page.locator('.stage > .map').boundingBox())!,
-    (await drawer.boundingBox())!,
-  ];
+  const map = (await page.locator('.stage > .map').boundingBox())!;
+  const box = (await drawer.boundingBox())!;
   expect(Math.min(map.x + map.width - box.x, map.y + map.height - box.y)).toBeLessThan(2);
   expect(map.height).toBeGreaterThan(150);
   await drawer.getByRole('button', { name: 'See why' }).click();

@@ -97,7 +97,9 @@ test.describe('on a 360x640 touch screen', () => {
   });
 
   for (const { map, sides, fibres, language } of sample(
-    PARTITIONS.flatMap((one) => LANGUAGE_CHOICES.map(({ id }) => ({ ...one, language: id }))),
+    PARTITIONS.flatMap((partition) =>
+      LANGUAGE_CHOICES.map(({ id }) => ({ ...partition, language: id })),
+    ),
     (one) => one.map === 'mumbai' && one.sides === 3 && one.language === 'hi',
   )) {
     // CI covers this in test/e2e/every-size.spec.ts ("the playground, the side-by-side view and every panel fit").
@@ -264,7 +266,8 @@ test.describe('on a 360x640 touch screen', () => {
       await tap(page, 'worli');
       await expect(menu.getByRole('button', { name: hands.copy.crash })).toBeVisible();
       await expect(async () => {
-        const [map, shown] = [await boxOf(page.locator('.map-stage')), await boxOf(menu)];
+        const map = await boxOf(page.locator('.map-stage'));
+        const shown = await boxOf(menu);
         expect(shown.top).toBeGreaterThanOrEqual(map.top);
         expect(shown.bottom).toBeLessThanOrEqual(map.bottom);
         expect(await menu.evaluate((all) => all.scrollHeight - all.clientHeight)).toBeLessThan(2);
@@ -333,11 +336,9 @@ test('presenter view enlarges the text without causing overflow @prove', async (
   await on.button({ page }, words.bar.settings).click();
   const settings = on.panel({ page });
   const row = settings.locator('.panel-row').first();
-  const [title, text, print] = [
-    await sizeOf(settings.getByRole('heading', { level: 2 })),
-    await sizeOf(row),
-    await sizeOf(settings.locator('small')),
-  ];
+  const title = await sizeOf(settings.getByRole('heading', { level: 2 }));
+  const text = await sizeOf(row);
+  const print = await sizeOf(settings.locator('small'));
   expect(title).toBeGreaterThan(text);
   expect(text).toBeGreaterThan(print);
   await page.keyboard.press('Escape');

@@ -239,7 +239,7 @@ for (const [width, height] of sample(
     const isPhone = width === 360;
     await expect(banner.getByText(story.shared)).toBeVisible({ visible: isPhone });
     const parts = [page.locator('.map'), ...(isPhone ? [] : [on.caption({ page })])];
-    const boxes = () => Promise.all(parts.map((one) => one.boundingBox()));
+    const boxes = () => Promise.all(parts.map((part) => part.boundingBox()));
     const before = await boxes();
     const { y } = (await banner.boundingBox())!;
     for (const box of before) expect(box!.y + box!.height).toBeLessThanOrEqual(y);

@@ -54,7 +54,8 @@ for (const way of ['mouse', 'finger'] as const) {
       const target = await spot(page);
       const box = (await target.boundingBox())!;
       expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(way === 'mouse' ? 24 : 44);
-      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+      const x = box.x + box.width / 2;
+      const y = box.y + box.height / 2;
       await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
       const button = inMenu(page, name);
       const menu = (await page.locator('.map-menu').boundingBox())!;
@@ -136,7 +137,8 @@ for (const [width, height] of sample(
       await sign.click();
       const menu = page.locator('.map-menu[data-many]');
       await expect(menu.getByRole('button')).not.toHaveCount(1);
-      const [a, b] = [(await sign.boundingBox())!, (await menu.boundingBox())!];
+      const a = (await sign.boundingBox())!;
+      const b = (await menu.boundingBox())!;
       const apart =
         a.x + a.width <= b.x ||
         b.x + b.width <= a.x ||

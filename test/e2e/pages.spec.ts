@@ -112,7 +112,7 @@ for (const [language, width, height] of sample(
           all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.className),
         );
       const defects = [tooWide, await axeViolations(page), await coveredAtEverySize(page)].flat();
-      found.push(...defects.map((one) => `${id}: ${one}`));
+      found.push(...defects.map((defect) => `${id}: ${defect}`));
     }
     await on.goTo({ page }, 'playground');
     await followLink(page, runOf('ap'), 6_000_000, { title: 'Two answers', lock: 'play' });

@@ -71,7 +71,8 @@ const UNDONE = words.notices.undone({
   }),
 });
 const pays = words.operations.pay;
-const [asha, ravi] = [words.people.asha, words.people.ravi];
+const asha = words.people.asha;
+const ravi = words.people.ravi;
 const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
 const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ valueSeen: 250 })];
@@ -125,7 +126,8 @@ test('the playground starts with its main controls alone, and each number lists 
   if (isMobile) return;
 
   await crisis(visit);
-  const [south, north] = [words.groups.south, words.groups.north];
+  const south = words.groups.south;
+  const north = words.groups.north;
   await test.step('each side’s availability counts operations since the partition', async () => {
     await openCount(visit, `${south}: 0 of 1`);
     await expectRows(visit, [[asha, pays({ amount: 400 })]]);

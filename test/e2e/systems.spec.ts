@@ -88,7 +88,8 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
     test.slow();
     await speedUp(page);
     const text = await loadText(name, 'en');
-    const [next, ending] = [page.locator('.story-next'), page.locator('.story-conclusion')];
+    const next = page.locator('.story-next');
+    const ending = page.locator('.story-conclusion');
     await page.goto('./?systems');
     await page.getByRole('main').getByRole('button', { name: text['name']! }).click();
     await expect(page.getByRole('heading', { name: text['question']! })).toBeVisible();

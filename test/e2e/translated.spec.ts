@@ -62,7 +62,7 @@ test('in a translated page the figures stay current, and every destination works
   await activate(visit, 'compare');
   await untilTranslated(page, '.lane-rows');
   await on.button(visit, 'Back to one').click();
-  for (const { id } of PAGE_RECORDS.filter((one) => one.id !== 'tools')) {
+  for (const { id } of PAGE_RECORDS.filter((record) => record.id !== 'tools')) {
     await on.goTo(visit, id);
     await untilTranslated(page, 'main.page');
   }

@@ -83,7 +83,8 @@ for (const language of sampleLanguage('hi')) {
     const violation = (await finding(visit).textContent())!;
     await press(whyButton(visit));
     const panel = on.panel(visit);
-    const [clientName, reader] = [personName(words, 'asha'), personName(words, 'ravi')];
+    const clientName = personName(words, 'asha');
+    const reader = personName(words, 'ravi');
     const place = placeName(words, 'andheri');
     const missed = { clientName, amount: 100, reader, place };
     const fibre = fibreName(words, 'dadar-sion-rail');

@@ -29,7 +29,8 @@ test('a lost write stays in view long after the repair, on a desk and on a phone
     await expectAccessible(page);
   };
   await expectLostInView();
-  const [map, writes] = [await page.locator('.map-stage').boundingBox(), await grid.boundingBox()];
+  const map = await page.locator('.map-stage').boundingBox();
+  const writes = await grid.boundingBox();
   expect(writes!.y).toBeGreaterThan(map!.y + map!.height);
 
   await page.setViewportSize({ width: 360, height: 640 });

@@ -56,7 +56,8 @@ export const put = (url: string, timeoutMs = 1000) =>
 export async function startCluster(etcd: string, flags: readonly string[]) {
   const names = [...flags.join(' ').matchAll(/([\w-]+)=http:/g)].map(([, name]) => name!);
   const urls = await freeUrls(2 * names.length);
-  const [clientUrls, peerUrls] = [urls.slice(0, names.length), urls.slice(names.length)];
+  const clientUrls = urls.slice(0, names.length);
+  const peerUrls = urls.slice(names.length);
   const local = flags.map((flag) =>
     flag.replace(/http:\/\/([\w-]+):2380/g, (_, name: string) => peerUrls[names.indexOf(name)]!),
   );

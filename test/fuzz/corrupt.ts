@@ -8,11 +8,9 @@ export function corruptText(text: string, dice: SeededRandom): string {
   for (let left = dice.between(1, 3); left > 0; left--) {
     const at = dice.integerBelow(corrupted.length + 1);
     const to = at + dice.between(1, dice.chance(80) ? 4 : 400);
-    const [head, part, tail] = [
-      corrupted.slice(0, at),
-      corrupted.slice(at, to),
-      corrupted.slice(to),
-    ];
+    const head = corrupted.slice(0, at);
+    const part = corrupted.slice(at, to);
+    const tail = corrupted.slice(to);
     switch (dice.integerBelow(6)) {
       case 0:
         corrupted = head + tail;

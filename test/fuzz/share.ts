@@ -23,7 +23,8 @@ const WORK_UNIT = 40_000;
 
 const [name, from, to, measured] = process.argv.slice(2);
 const { damaged, answer } = READERS[name as ReaderName];
-const [first, end] = [Number(from), Number(to)];
+const first = Number(from);
+const end = Number(to);
 
 const answers: Record<string, number> = {};
 const crashes: string[] = [];

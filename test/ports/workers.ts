@@ -5,7 +5,8 @@ function fakeWorkers<Question, Answer>(
   serve: (post: (answer: Answer) => void) => (question: Question) => void,
 ) {
   const heard: Answer[] = [];
-  let [opened, closed] = [0, 0];
+  let opened = 0;
+  let closed = 0;
   let kill = (): void => undefined;
   const open = (hear: (answer: Answer) => void, died: (why: string) => void) => {
     opened++;

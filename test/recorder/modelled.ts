@@ -46,11 +46,9 @@ if (!read.ok) throw new Error(JSON.stringify(read.problem));
 const { scenario } = read.file.run;
 
 const requests = Array.from({ length: END_MS / TURN_MS }, (_, turn) => {
-  const [at, client, { value }] = [
-    START + ms(turn * TURN_MS),
-    `c${turn % CLIENTS}`,
-    requestOf(turn),
-  ];
+  const at = START + ms(turn * TURN_MS);
+  const client = `c${turn % CLIENTS}`;
+  const { value } = requestOf(turn);
   return value === null
     ? check(at, client, 'set')
     : update(at, client, 'set', { kind: 'act', name: 'add', fields: { item: String(value) } });
@@ -77,7 +75,8 @@ function eventsOf(simulation: Simulation, one: OperationRecord, process: number)
 
 /** The leader, if the mode has one, is with the minority. Reads are hedged, as in the playground. */
 export function modelledHistory(mode: Mode, seed: number): string {
-  const [cut, repair] = [START + ms(CUT_MS), START + ms(REPAIR_MS)];
+  const cut = START + ms(CUT_MS);
+  const repair = START + ms(REPAIR_MS);
   const interventions = [
     ...requests,
     ...partition(['switch'], cut, repair),

@@ -34,7 +34,9 @@ await refusing(async () => {
     throw new Refusal('Usage: node test/recorder/printed-settings.mjs REPORT.json');
   const file = needFile(process.argv[2], process.argv[2], 'npm run -s decide -- … --json');
   const report = JSON.parse(readFileSync(file, 'utf8'));
-  const today = report.settings.find((one) => one.product === 'Cassandra' && !one.isChanged);
+  const today = report.settings.find(
+    (setting) => setting.product === 'Cassandra' && !setting.isChanged,
+  );
   if (!today) throw new Refusal('The report has no Cassandra settings for today’s layout.');
   const { server, driver } = cassandraVersions();
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-settings-'));

@@ -69,7 +69,8 @@ await refusing(async () => {
     return;
   }
   for (const leader of leaders) {
-    const [row, folders] = [{ database, setting, leader }, []];
+    const row = { database, setting, leader };
+    const folders = [];
     while (folders.length < runs)
       folders.push(await recordOnce(row, join(logs, `${leader}-${folders.length + 1}`)));
     console.log(`Wrote ${await ship(row, folders, out)}.jsonl and .json`);

@@ -65,7 +65,8 @@ test('a released run file and topology open whole, and the run has the hash of i
 });
 
 test('a released Export everything is restored whole', async () => {
-  const [storage, text] = [fakeStorage(), released('my-work.json', '92705343b')];
+  const storage = fakeStorage();
+  const text = released('my-work.json', '92705343b');
   const work = createWorkLibrary(storage);
   await restoreBackup({ work, storage }, new Blob([text]));
   expect(work.list()).toEqual(JSON.parse(text).items);

@@ -7,7 +7,7 @@ import { released } from './fixture.ts';
 const LINKS: { scenario: string; strategy?: string; link: string; traceHash: string }[] =
   JSON.parse(released('links.json'));
 
-test.each(LINKS.map((one) => [one.scenario, one.strategy ?? 'default', one] as const))(
+test.each(LINKS.map((link) => [link.scenario, link.strategy ?? 'default', link] as const))(
   'the released link to %s (%s) replays with the trace hash that it had',
   (scenario, _, { link, traceHash }) => {
     const decoded = decodeLink(link);

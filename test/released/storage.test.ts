@@ -73,7 +73,7 @@ test('released drafts of a topology and of a lesson come back whole, and a finis
   );
   expect(source?.run.interventions).toEqual(state.run.interventions);
   const finished = new FinishedLessons(storage);
-  expect(LESSONS.filter((one) => finished.has(one)).map(({ id }) => id)).toEqual(['pending']);
+  expect(LESSONS.filter((lesson) => finished.has(lesson)).map(({ id }) => id)).toEqual(['pending']);
 });
 
 test('a released run that was too large for a link comes back whole', () => {

@@ -36,14 +36,20 @@ export const withFlaky = (results, failures, conditions) =>
   results.map((result) =>
     result.status === 'passed' &&
     conditions.tree !== null &&
-    failures.some((one) => one.tree === conditions.tree && isSameTest(one, result, conditions))
+    failures.some(
+      (failure) => failure.tree === conditions.tree && isSameTest(failure, result, conditions),
+    )
       ? { ...result, status: 'flaky' }
       : result,
   );
 
 export const updatedFailures = (failures, results, conditions) => [
-  ...failures.filter((one) => !results.some((result) => isSameTest(one, result, conditions))),
-  ...results.filter(({ status }) => status === 'failed').map((one) => ({ ...one, ...conditions })),
+  ...failures.filter(
+    (failure) => !results.some((result) => isSameTest(failure, result, conditions)),
+  ),
+  ...results
+    .filter(({ status }) => status === 'failed')
+    .map((result) => ({ ...result, ...conditions })),
 ];
 
 const escaped = (text) => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
@@ -52,7 +58,7 @@ const filesOf = (failures) => [...new Set(failures.map(({ file }) => file))];
 
 /** The plan that repeats these failures. One with a `selection` is a step that failed as a whole. */
 export function planOfFailures(failures) {
-  const of = (step) => failures.filter((one) => one.step === step);
+  const of = (step) => failures.filter((failure) => failure.step === step);
   const tests = of('vitest').filter(({ file, title }) => file && title);
   const pages = of('browsers').filter(({ file }) => file);
   const browsers = [

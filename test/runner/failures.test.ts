@@ -101,7 +101,8 @@ test('a file’s time is the sum of its tests and their retries, and the slowest
 });
 
 test('two flaky tests count as passed, and three as failed', () => {
-  const [flaky, broken] = [{ status: 'flaky' }, { status: 'failed' }];
+  const flaky = { status: 'flaky' };
+  const broken = { status: 'failed' };
   expect(countFailed([flaky, flaky, { status: 'passed' }])).toBe(0);
   expect(countFailed([flaky, flaky, broken])).toBe(1);
   expect(countFailed([flaky, flaky, flaky, broken])).toBe(4);

@@ -177,7 +177,7 @@ export const PARTS = {
 
 export function summaryOf({ checks, swarm, vitest, coverage, browsers }) {
   if (checks)
-    return `${[...new Set(checks.map((one) => one.split(':')[0]))].join(', ')} and the build`;
+    return `${[...new Set(checks.map((check) => check.split(':')[0]))].join(', ')} and the build`;
   if (swarm) return `swarm, runs ${swarm.skip + 1} to ${swarm.skip + swarm.runs}`;
   if (coverage) return 'branch coverage of the engine';
   if (!vitest && !browsers) return 'nothing in this tier';

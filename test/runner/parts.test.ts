@@ -112,7 +112,7 @@ describe.each(TIERS)('the parts of the tier "%s"', (tier) => {
       [],
     );
     for (const file of suite.specs.filter(
-      (one) => tier !== 'everyday' || suite.read(one).includes('@everyday'),
+      (spec) => tier !== 'everyday' || suite.read(spec).includes('@everyday'),
     )) {
       const own = plans
         .map(({ browsers }) => browsers[0])

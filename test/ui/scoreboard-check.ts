@@ -87,7 +87,8 @@ export function screenDisagreements(
     ['queue', 'values'].includes(mechanism?.view ?? '') ||
     (mechanism?.view === 'lanes' && !isOfCalls);
   const snapshot = isCounted ? reader.read(simulation, { mechanism, service, key }) : null;
-  const [said, counted] = [count(simulation.history), recount(simulation, simulation.history)];
+  const said = count(simulation.history);
+  const counted = recount(simulation, simulation.history);
   for (const result of ['refused', 'timedOut', 'waiting', 'stale', 'lost'] as const)
     if (said[result] !== counted[result])
       found.push(`${said[result]} ${result}, but the run has ${counted[result]}`);
@@ -129,7 +130,7 @@ export function textDisagreements(
   for (const [words, own] of texts) {
     const text = withCountNames(words, readings, own);
     const { result: names, count } = words.outcomes;
-    for (const name of columns.filter((one) => resultsCountedBy(readings[one]).length > 0)) {
+    for (const name of columns.filter((column) => resultsCountedBy(readings[column]).length > 0)) {
       const heading = text[`reading.${name}`].toLowerCase();
       const named = partsOf(name).filter(([result]) => heading.includes(names[result]));
       const sum = named.reduce((all, [, n]) => all + n, 0);

@@ -46,7 +46,8 @@ function played(system, { columns }, demo, texts) {
   const ending = { ...plan.end, textKeys: [`demo.${demo.id}.rule`, ...plan.end.textKeys] };
   const mechanism = demo.mechanism ?? system.mechanism;
   const table = { readings: system.readings, columns: columns.map(({ reading }) => reading) };
-  const [found, scales] = [[], []];
+  const found = [];
+  const scales = [];
   let [run, simulation] = [];
   for (const moment of [...plan.steps, ending]) {
     if (moment.run !== run) simulation = createSimulation((run = moment.run), { chronicle: false });

@@ -210,7 +210,7 @@ it('the page for a custom wallet scenario shows a mode selector and the amount o
     services: { purse: services['wallet']! },
     clients: clients
       .filter(({ service }) => service === 'wallet')
-      .map((one) => ({ ...one, service: 'purse' })),
+      .map((client) => ({ ...client, service: 'purse' })),
   };
   const ui = await openSystem(scenario);
   payOnBothSides(ui);

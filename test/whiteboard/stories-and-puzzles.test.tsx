@@ -82,7 +82,7 @@ test('a story’s link opens the story, and Try it yourself goes on from that st
 test('scenes and questions about an order of messages end on a board with a violation', async () => {
   await renderAt('?whiteboard');
   const answers = ANSWERS.filter(
-    (one) => 'question' in one.subject && one.scene in STORY_OF_ANSWER,
+    (answer) => 'question' in answer.subject && answer.scene in STORY_OF_ANSWER,
   );
   expect(new Set(answers.map(({ scene }) => scene))).toEqual(new Set(Object.keys(STORY_OF_ANSWER)));
   for (const id of [...Object.keys(STORY_OF_SCENE), ...answers.map(lessonIdOf)]) {

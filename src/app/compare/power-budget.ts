@@ -23,7 +23,8 @@ const WEIGHT = 0.1;
 /** A frame that takes longer than this has missed two refreshes of the screen, which shows as a jerk. */
 const JERK_MS = 40;
 /** Jerks are counted over about this long, and this many are more than a cut or a mode switch causes. */
-const [JERKS_OVER_MS, MOST_JERKS] = [3000, 4];
+const JERKS_OVER_MS = 3000;
+const MOST_JERKS = 4;
 /**
  * Requirements for one background simulation (first row) or two (second row). `light` and `heavy` are the CPU cores
  * needed at each traffic level. `operations` is the longest history allowed, at about 1 KB per operation.

@@ -85,7 +85,7 @@ export class ModePrefetcher {
 
   tick(elapsedMs: number): void {
     const { outgoingRun, checkpoint } = this.session;
-    this.failedRuns = this.failedRuns.filter((one) => (one.retryMs -= elapsedMs) > 0);
+    this.failedRuns = this.failedRuns.filter((run) => (run.retryMs -= elapsedMs) > 0);
     for (const { client } of this.runs) client.tick(elapsedMs);
     // Pause prefetching while the main run is loading.
     if (checkpoint && !outgoingRun) this.advanceRuns(elapsedMs);
@@ -163,7 +163,7 @@ export class ModePrefetcher {
   /** The expected run, once it is worth the worker of a mode that is already prefetched. */
   private expectedRun({ expectedRun }: State, isOverloaded: boolean, elapsedMs: number) {
     this.expectedMs = expectedRun ? this.expectedMs + elapsedMs : 0;
-    const isBegun = expectedRun && this.runs.some((one) => one.hasLoaded(expectedRun));
+    const isBegun = expectedRun && this.runs.some((run) => run.hasLoaded(expectedRun));
     return isBegun || (this.expectedMs >= DWELL_MS && !isOverloaded) ? expectedRun : undefined;
   }
 
@@ -179,7 +179,7 @@ export class ModePrefetcher {
       isDrawn(state) &&
       this.alternativesOf(checkpoint.run).runForModeAt(0);
     if (!other) return null;
-    const [summary] = this.runs.flatMap((one) => one.summaryOf(other.run, client.focus) ?? []);
+    const [summary] = this.runs.flatMap((run) => run.summaryOf(other.run, client.focus) ?? []);
     return summary ? { mode: other.mode, metrics: metricsOf(summary) } : null;
   }
 

@@ -44,7 +44,8 @@ function refusal(
 ): OpenFailure {
   const field = 'field' in problem ? problem.field : problem.path;
   const other = problem.parameters['with'];
-  const [name, withName] = [nameAt(data, field), nameAt(data, String(other))];
+  const name = nameAt(data, field);
+  const withName = nameAt(data, String(other));
   const parameters = {
     ...problem.parameters,
     kind: problem.kind,
@@ -82,10 +83,10 @@ export function upToLimits(link: LinkContent): LinkContent {
   const { run, isCutShort } = link;
   const isFull = isCutShort && run.interventions.length === LIMITS.interventions;
   const end = Math.min(RUN_END, isFull ? run.interventions.at(-1)!.at : Infinity);
-  const branches = link.branches.map((one) => ({
-    ...one,
-    leftAt: Math.min(one.leftAt, RUN_END),
-    shownUntil: Math.min(one.shownUntil, RUN_END),
+  const branches = link.branches.map((branch) => ({
+    ...branch,
+    leftAt: Math.min(branch.leftAt, RUN_END),
+    shownUntil: Math.min(branch.shownUntil, RUN_END),
   }));
   const played = link.playedUntil !== undefined && { playedUntil: Math.min(link.playedUntil, end) };
   if (link.playhead <= end) return { ...link, ...played, branches };

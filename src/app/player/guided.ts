@@ -64,10 +64,10 @@ export function isRevealed({ guided }: PlayerState, control: Control): boolean {
   // Replicas marked as refusing would give the answer away.
   if (control === 'refusals' && guided?.prompt === 'answer') return false;
   if (!guided?.step.reveals) return IN_FREE_PLAY.includes(control);
-  return guided.step.reveals.some((one) =>
-    typeof one === 'string'
-      ? one === control
-      : one.control === control && allMet(one.if, guided.readings),
+  return guided.step.reveals.some((reveal) =>
+    typeof reveal === 'string'
+      ? reveal === control
+      : reveal.control === control && allMet(reveal.if, guided.readings),
   );
 }
 

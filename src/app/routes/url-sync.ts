@@ -85,7 +85,9 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
   };
   // Read the new URL on `popstate`. It fires at once, even for a clicked link, before autosave can overwrite the URL.
   window.addEventListener('popstate', () => {
-    const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
+    const changed = syncHistoryEntry();
+    const page = pageIn(location.search);
+    const fragment = fragmentNow();
     const ownRunId = entryOwnRunId();
     store.setState({ origin: entryOrigin() });
     // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.

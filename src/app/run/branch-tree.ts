@@ -115,7 +115,7 @@ export function listedBranches(
   const { number, name } = shown!;
   if (others.length === 0 && name === null) return [];
   // This stands for the run on screen, and does not change as it plays.
-  const id = Math.max(...branches.map((one) => one.id)) + 1;
+  const id = Math.max(...branches.map((branch) => branch.id)) + 1;
   const own = { id, number, name, run, leftAt: 0, shownUntil: run.interventions.at(-1)?.at ?? 0 };
   return [...listed, own].toSorted((a, b) => a.number - b.number);
 }

@@ -98,7 +98,7 @@ export function safeguardsHiding(name: InjectedBugName, scenario: Scenario): Saf
     raft,
     dynamo,
     service: { readRepair },
-  } = BUGS.find((one) => one.name === name)!.profile;
+  } = BUGS.find((bug) => bug.name === name)!.profile;
   const { id: service, settings } = mainServiceOf(scenario);
   const exposing = { ...settings, raft, dynamo, ...(readRepair && { readRepair }) };
   const there = safeguardsOf({ services: { [service]: exposing } }, { service });
@@ -159,7 +159,7 @@ export function enableBugChanges(
     value: name,
   }));
   const isMade = (one: SettingChange): boolean => made.some((change) => change.path === one.path);
-  return [...others.filter((one) => !isMade(one)), ...made];
+  return [...others.filter((other) => !isMade(other)), ...made];
 }
 
 export function disableBugsChanges(run: Run): SettingChange[] {

@@ -2,7 +2,8 @@ import type { State } from '../state/state.ts';
 
 /** When the user's latest anomaly was due, if a window that has ended leaves it out. */
 function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | null {
-  const [{ until }, own] = [outcomes.window, wholeRun.example];
+  const { until } = outcomes.window;
+  const own = wholeRun.example;
   if (until === null || !own?.record?.byHand || own.dueAt < until) return null;
   return own.dueAt === outcomes.example?.dueAt ? null : own.dueAt;
 }
@@ -15,6 +16,7 @@ export function wantsWholeRun(now: State, before: State): boolean {
   if (now.summary === before.summary) return now.showWholeRun;
   const hidden = hiddenAnomalyAt(now);
   if (hidden !== null && hidden !== hiddenAnomalyAt(before)) return true;
-  const [window, was] = [now.summary.outcomes.window, before.summary.outcomes.window];
+  const window = now.summary.outcomes.window;
+  const was = before.summary.outcomes.window;
   return now.showWholeRun && window.kind === was.kind && window.since === was.since;
 }

@@ -190,7 +190,8 @@ class SavedRuns {
       ...momentsOf(state),
       text: this.textOf(state),
     };
-    const [before, isChanged] = [this.lastOwn, this.texts.get(run.id) !== run.text];
+    const before = this.lastOwn;
+    const isChanged = this.texts.get(run.id) !== run.text;
     const isReplacing = before?.id !== run.id;
     // Undo has returned to a run as it once was, which must not replace what the run has become since.
     if (isReplacing && this.openedId !== run.id && this.texts.has(run.id))
@@ -253,7 +254,8 @@ class SavedRuns {
   }
 
   private readOwn(place: Storage): StoredRun | null {
-    const [text, run] = [readRunText(place, OWN_RUN_KEY), readStoredRun(place, OWN_RUN_KEY)];
+    const text = readRunText(place, OWN_RUN_KEY);
+    const run = readStoredRun(place, OWN_RUN_KEY);
     if (text !== '' && !run) {
       writeRunText(place, '', OWN_RUN_KEY);
       this.setAside(text);

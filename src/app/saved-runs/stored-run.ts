@@ -85,7 +85,7 @@ export function openStored({
 
 export const hasOwnActions = ({ run, branches }: Changeable): boolean =>
   run.interventions.length > 0 ||
-  branches.some((one) => one.name !== null || one.run.interventions.length > 0);
+  branches.some((branch) => branch.name !== null || branch.run.interventions.length > 0);
 
 /** False for a playground in which only a mode and a level of traffic were chosen. */
 export function hasWork(content: Changeable): boolean {

@@ -55,7 +55,8 @@ try {
 
 export function essayHtml(page: RenderedPage, essay: RenderedEssay, app: AppFiles): string {
   const { markup, rules } = extractInlineStyles(shrinkMarkup(page.body));
-  const [title, description] = [escaped(page.title), escaped(page.description)];
+  const title = escaped(page.title);
+  const description = escaped(page.description);
   const alternates = essay.pages.map(
     ({ language, address }) =>
       `<link rel="alternate" hreflang="${language}" href="./${address}" />`,

@@ -8,7 +8,8 @@ const TOLERANCE = 0.3;
 /** Douglas and Peucker's algorithm. */
 function simplified(points: readonly Point[]): readonly Point[] {
   if (points.length < 3) return points;
-  const [[x0, y0], [x1, y1]] = [points[0]!, points.at(-1)!];
+  const [x0, y0] = points[0]!;
+  const [x1, y1] = points.at(-1)!;
   const length = Math.hypot(x1 - x0, y1 - y0);
   const offsets = points.map(([x, y]) =>
     length === 0
@@ -58,7 +59,9 @@ export function shrinkMarkup(body: string): string {
 
 /** Splits a stylesheet at its outermost braces. */
 function* rulesOf(css: string): Generator<readonly [head: string, body: string]> {
-  let [start, opened, depth] = [0, 0, 0];
+  let start = 0;
+  let opened = 0;
+  let depth = 0;
   for (const { 0: brace, index } of css.matchAll(/[{}]/g)) {
     if (brace === '{' && depth++ === 0) opened = index;
     else if (brace === '}' && --depth === 0) {

@@ -33,7 +33,8 @@ function withOutline({ html, headings }: Page): string {
 export function layout(page: Page, sections: readonly Section[], moved: string): string {
   const order = sections.flatMap(({ pages }) => pages);
   const index = order.indexOf(page);
-  const [previous, next] = [order[index - 1], order[index + 1]];
+  const previous = order[index - 1];
+  const next = order[index + 1];
   return `<!doctype html>
 <html lang="en">
   <head>

@@ -25,7 +25,8 @@ export function renderArticle(markdown: string, resolve: (href: string) => strin
     },
     renderer: {
       heading({ depth, text, tokens }) {
-        const [id, html] = [slugger.slug(text), this.parser.parseInline(tokens)];
+        const id = slugger.slug(text);
+        const html = this.parser.parseInline(tokens);
         headings.push({ depth, id, html });
         return `<h${depth} id="${id}">${html}</h${depth}>\n`;
       },

@@ -60,17 +60,19 @@ function fieldsIn(path: string, nodes: readonly SchemaNode[], definitions: Defin
   if (nodes.length === 0) return [];
   const options = nodes.flatMap((node) => alternatives(node, definitions));
   const inner = (keyword: 'items' | 'additionalProperties') =>
-    options.map((one) => one[keyword]).filter((one) => typeof one === 'object');
-  const variants = options.filter((one) => one.properties);
-  const own = unique(variants.flatMap((one) => Object.keys(one.properties!))).map((name) => {
-    const owners = variants.filter((one) => name in one.properties!);
-    return {
-      path: path ? `${path}.${name}` : name,
-      nodes: owners.map((one) => one.properties![name]!),
-      owners,
-      note: noteOn(name, owners, variants),
-    };
-  });
+    options.map((option) => option[keyword]).filter((one) => typeof one === 'object');
+  const variants = options.filter((option) => option.properties);
+  const own = unique(variants.flatMap((variant) => Object.keys(variant.properties!))).map(
+    (name) => {
+      const owners = variants.filter((variant) => name in variant.properties!);
+      return {
+        path: path ? `${path}.${name}` : name,
+        nodes: owners.map((owner) => owner.properties![name]!),
+        owners,
+        note: noteOn(name, owners, variants),
+      };
+    },
+  );
   return [
     ...own.filter((field) => !field.nodes.some(isOlderName)),
     ...fieldsIn(`${path}[]`, inner('items'), definitions),
@@ -89,7 +91,9 @@ function fieldsWith(value: string, { owners }: Field): string {
   const variant = owners.find((owner) => namesOf(owner).includes(value));
   if (!variant || owners.length === 1) return '';
   const names = Object.entries(variant.properties!)
-    .filter(([name, node]) => !isOlderName(node) && owners.some((one) => !one.properties![name]))
+    .filter(
+      ([name, node]) => !isOlderName(node) && owners.some((owner) => !owner.properties![name]),
+    )
     .map(([name]) => (requires(variant, name) ? code(name) : `optional ${code(name)}`));
   return names.length > MAX_NAMED_FIELDS ? '' : ` Fields: ${names.join(', ') || 'none'}.`;
 }
@@ -113,7 +117,8 @@ export function fieldTables(schema: SchemaNode, { sections, repeats = {} }: Outl
     );
 
   function meaning(field: Field): string {
-    const [heading, repeated] = [sections[field.path], repeats[field.path]];
+    const heading = sections[field.path];
+    const repeated = repeats[field.path];
     if (heading) return `See ${linkTo(heading)}.`;
     return meaningOf(field) + (repeated ? ` See ${repeated}.` : '');
   }

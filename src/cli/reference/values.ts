@@ -43,32 +43,33 @@ function phrases(node: SchemaNode, definitions: Definitions): string[] {
     const each = typeof item === 'object' ? valuesOf([item], definitions) : 'object';
     return `${what}${size && ` of ${size}`}${['object', 'text', 'list'].includes(each) ? '' : ` (${each})`}`;
   };
-  return options.flatMap((one) => {
-    if (isTime(one)) return [];
-    if (one['$ref']) return '[latency](#latencies)';
-    if ('const' in one) return code(one['const']);
-    if (Array.isArray(one['enum'])) return one['enum'].map(code).join(', ');
-    switch (one['type']) {
+  return options.flatMap((option) => {
+    if (isTime(option)) return [];
+    if (option['$ref']) return '[latency](#latencies)';
+    if ('const' in option) return code(option['const']);
+    if (Array.isArray(option['enum'])) return option['enum'].map(code).join(', ');
+    switch (option['type']) {
       case 'integer':
       case 'number':
         return (
-          range(one['minimum'], one['maximum'], options.some(isTime) ? time : number) || 'number'
+          range(option['minimum'], option['maximum'], options.some(isTime) ? time : number) ||
+          'number'
         );
       case 'boolean':
         return [code(true), code(false)];
       case 'string':
-        return Number(one['maxLength']) > SHORT_TEXT
-          ? `text of ${range(null, one['maxLength'])} characters`
+        return Number(option['maxLength']) > SHORT_TEXT
+          ? `text of ${range(null, option['maxLength'])} characters`
           : 'text';
       case 'array':
-        return one['prefixItems']
+        return option['prefixItems']
           ? 'list'
-          : holding('list', range(one['minItems'] || null, one['maxItems']), one.items);
+          : holding('list', range(option['minItems'] || null, option['maxItems']), option.items);
       case 'null':
         return code(null);
       default:
-        return typeof one.additionalProperties === 'object'
-          ? holding('map', range(null, one['maxProperties']), one.additionalProperties)
+        return typeof option.additionalProperties === 'object'
+          ? holding('map', range(null, option['maxProperties']), option.additionalProperties)
           : 'object';
     }
   });

@@ -119,7 +119,16 @@ function Ask({ text }: { readonly text: AskMessages }) {
               keepQuery();
               shown.open(shell);
             };
-            return <Result key={key} {...{ text, entry, onKeyDown }} part={shown} onOpen={open} />;
+            return (
+              <Result
+                key={key}
+                text={text}
+                entry={entry}
+                onKeyDown={onKeyDown}
+                part={shown}
+                onOpen={open}
+              />
+            );
           })}
         </ol>
       )}

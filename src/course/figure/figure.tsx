@@ -72,7 +72,7 @@ export function Figure({ host, address }: FigureProps) {
     );
   return (
     <Guard key={address} fallback={<Problem open={open}>{problems.crashed}</Problem>}>
-      <Running {...{ host, options, content }} />
+      <Running host={host} options={options} content={content} />
     </Guard>
   );
 }
@@ -112,7 +112,7 @@ function Running({ host, options, content }: RunningProps) {
   return (
     <div className="run-figure" ref={box}>
       <Shell value={shell}>
-        <Content {...{ host, options, figure }} fragment={content.fragment} />
+        <Content host={host} options={options} figure={figure} fragment={content.fragment} />
       </Shell>
     </div>
   );
@@ -153,7 +153,7 @@ function Content(props: {
   );
   const stranger = useApp(({ scenario }) =>
     options.controls.find(
-      (one) => 'client' in one && !scenario.clients.some(({ id }) => id === one.client),
+      (control) => 'client' in control && !scenario.clients.some(({ id }) => id === control.client),
     ),
   );
   const isBusy = useApp(hasTraffic);

@@ -39,7 +39,8 @@ export function Picture(props: {
     return (
       <StepFigureView
         textContext={{ words, language, text }}
-        {...{ lesson, drawing }}
+        lesson={lesson}
+        drawing={drawing}
         step={lesson.steps[stepIndex]!}
       />
     );

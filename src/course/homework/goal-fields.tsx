@@ -51,7 +51,10 @@ export function GoalFields({ text: { form: text }, lessonText, goals, measured, 
               ) : (
                 <Select
                   value={goal.comparison}
-                  options={COMPARISONS.map((one) => [one, text.comparisons[one]])}
+                  options={COMPARISONS.map((comparison) => [
+                    comparison,
+                    text.comparisons[comparison],
+                  ])}
                   onChange={(comparison) => change({ comparison })}
                 />
               )}

@@ -156,19 +156,19 @@ function Permissions({
   return (
     <fieldset className="homework-permissions">
       <legend>{text.allowed}</legend>
-      {PERMISSIONS.map((one) => (
+      {PERMISSIONS.map((permission) => (
         <Checkbox
-          key={one}
-          checked={chosen.includes(one)}
+          key={permission}
+          checked={chosen.includes(permission)}
           onChange={(isOn) =>
             onChange({
               permissions: PERMISSIONS.filter((each) =>
-                each === one ? isOn : chosen.includes(each),
+                each === permission ? isOn : chosen.includes(each),
               ),
             })
           }
         >
-          {text.permissions[one]}
+          {text.permissions[permission]}
         </Checkbox>
       ))}
       <p className="second">{text.alwaysAllowed}</p>

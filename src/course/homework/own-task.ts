@@ -46,8 +46,8 @@ const IDLE_WAIT = 60_000_000;
 
 const phonesOf = (scenario: Scenario): string[] => {
   const { service } = focusOf(scenario);
-  return scenario.clients.flatMap((one) =>
-    one.service === service && one.key !== undefined ? one.id : [],
+  return scenario.clients.flatMap((client) =>
+    client.service === service && client.key !== undefined ? client.id : [],
   );
 };
 
@@ -174,12 +174,13 @@ function lessonFrom(teacher: TeacherRun, draft: TaskDraft, language: Language, t
     crashes: ['crash', 'restart'],
     mode: ['changeMode'],
   };
-  const [instruction, hint] = [draft.instruction.trim(), draft.hint.trim()];
+  const instruction = draft.instruction.trim();
+  const hint = draft.hint.trim();
   const exercise = {
     goal: draft.goals?.map(conditionOf),
     allowed: [
       ...new Set([
-        ...draft.permissions.flatMap((one) => names[one]),
+        ...draft.permissions.flatMap((permission) => names[permission]),
         ...interventions.map(permissionFor),
       ]),
     ],

@@ -203,7 +203,7 @@ function DemoButton(props: { readonly questionId: QuestionId; readonly label: st
   if (!lesson && !BUILT_IN_NAMES.includes(id)) return null;
   const show = (): void => {
     if (lesson)
-      lessons.start({ lesson, stepIndex: lesson.steps.findIndex((one) => one.caption === key) });
+      lessons.start({ lesson, stepIndex: lesson.steps.findIndex((step) => step.caption === key) });
     else openSystem(app, id);
   };
   return <QuietButton onClick={show}>{props.label}</QuietButton>;

@@ -97,7 +97,7 @@ export class Grader {
       this.store.setState({ triedAnswerIndexes: [...answers.keys()], wasAnswerShown: true });
       // The lesson has shown the old balance fail. What is left to see is the guess that fails without the payment.
       const guess = answers.findIndex(({ worlds }) =>
-        worlds.every((one) => isSound(one) === one.pays),
+        worlds.every((world) => isSound(world) === world.pays),
       );
       this.tryProofAnswer(Math.max(0, guess));
     } else if (exercise.settings && !settingsOutcomes) {
@@ -134,7 +134,7 @@ export class Grader {
         : (one: ProofWorld) => one.pays === pays;
     const shownProofRun = worlds.find(isMeant) ?? worlds[0]!;
     this.store.setState({
-      triedAnswerIndexes: [...triedAnswerIndexes.filter((one) => one !== position), position],
+      triedAnswerIndexes: [...triedAnswerIndexes.filter((index) => index !== position), position],
       shownProofRun,
     });
     this.app.player.playExcerpt(

@@ -18,7 +18,7 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): Le
 });
 
 export const mechanismAt = ({ steps }: Lesson, stepIndex: number) =>
-  steps.findLast((one, index) => one.mechanism !== undefined && index <= stepIndex)?.mechanism;
+  steps.findLast((step, index) => step.mechanism !== undefined && index <= stepIndex)?.mechanism;
 
 /** The figures that tell a step's whole story, and so may take the place of a phone's map. */
 const DIAGRAMS: readonly (string | undefined)[] = ['tries', 'silence', 'leaders', 'events'];

@@ -67,7 +67,7 @@ export interface LessonStepRef {
 }
 
 export const minutesOf = (row: SheetRow, talkMinutes: number): number =>
-  row.minutes[TALKS.findIndex((each) => each === talkMinutes)] ?? 0;
+  row.minutes[TALKS.findIndex((talk) => talk === talkMinutes)] ?? 0;
 
 export const talkRows = (talkMinutes: number): readonly SheetRow[] =>
   SHEET.filter((row) => minutesOf(row, talkMinutes) > 0);

@@ -18,7 +18,9 @@ export function withoutEarlyAnswer(
   const task = builtInLesson('down')!.steps.find(({ caption }) => caption === 'stopThem')!;
   if (exercise !== task.exercise) return readings;
   const last = run.interventions.findLast(
-    (one) => one.kind === 'crash' || (one.kind === 'invoke' && one.client === 'asha'),
+    (intervention) =>
+      intervention.kind === 'crash' ||
+      (intervention.kind === 'invoke' && intervention.client === 'asha'),
   );
   return last?.kind === 'crash' ? { ...readings, 'asha.outcome': null } : readings;
 }
@@ -56,7 +58,9 @@ export function pausesIn(grading: Grading, run: Run) {
   if (!pauses || grading.shownSolution) return [];
   const { until } = grading.scenes[grading.stepIndex]!;
   const [first, second] = run.interventions.filter(
-    (one) => one.at > until && !(one.kind === 'invoke' && one.request.kind === 'check'),
+    (intervention) =>
+      intervention.at > until &&
+      !(intervention.kind === 'invoke' && intervention.request.kind === 'check'),
   );
   if (first?.kind !== 'invoke' || second) return [];
   return pauses.flatMap(({ client, after, caption }) =>

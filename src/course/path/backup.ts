@@ -44,10 +44,8 @@ export const marksIn = (storage: Storage): Record<string, string> =>
 /** Adds marks and moves places forward, so that an old file undoes nothing. */
 export function mergeMarks(storage: Storage, data: unknown): void {
   for (const mark of allMarks()) {
-    const [own, added] = [
-      readMark(storage, mark),
-      (data as Record<string, unknown> | null)?.[mark],
-    ];
+    const own = readMark(storage, mark);
+    const added = (data as Record<string, unknown> | null)?.[mark];
     if (typeof added !== 'string' || added.length > LONGEST_MARK) continue;
     if (!own || (mark.startsWith('place-') && Number(added) > Number(own)))
       writeMark(storage, mark, added);

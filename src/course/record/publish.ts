@@ -39,7 +39,8 @@ export function publish(recording: Recording): Published {
       if (index === 0) return text.untitled;
       const { run, interventions } = step;
       const isCommon =
-        interventions.length > 0 && interventions.every((one) => commonActionName(recording, one));
+        interventions.length > 0 &&
+        interventions.every((intervention) => commonActionName(recording, intervention));
       return run || isCommon ? '' : stepName(recording, step);
     }),
   );

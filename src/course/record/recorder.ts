@@ -277,7 +277,8 @@ class Recorder {
 
 /** True if a step that already has a caption or a question now ends in another run, or at another time. */
 function outdatesText(before: RecordedDemo, after: RecordedDemo): boolean {
-  const [old, now] = [scenesOfDemo(before), scenesOfDemo(after)];
+  const old = scenesOfDemo(before);
+  const now = scenesOfDemo(after);
   return after.steps.some((step, index) => {
     const was = old[before.steps.indexOf(step)];
     if (index === 0 || !was || (step.caption === '' && !step.question)) return false;

@@ -91,7 +91,7 @@ function Ready({ recording, lesson }: RecordingProps & { readonly lesson: Lesson
         <QuietButton onClick={save}>{text.save}</QuietButton>
       </div>
       {shareText && fragment !== '' && (
-        <ShareEmbed text={shareText} {...{ fragment, title, lesson }} />
+        <ShareEmbed text={shareText} fragment={fragment} title={title} lesson={lesson} />
       )}
     </>
   );

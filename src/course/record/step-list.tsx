@@ -45,7 +45,7 @@ export function StepList({ recording }: RecordingProps) {
   return (
     <ol ref={list} className="record-steps" aria-label={text.steps}>
       {demo.steps.map((_, index) => (
-        <Step key={index} {...{ recording, index, editAndFocus }} />
+        <Step key={index} recording={recording} index={index} editAndFocus={editAndFocus} />
       ))}
     </ol>
   );
@@ -128,7 +128,10 @@ function OrderTools({ recording: { demo, text, recorder }, index, editAndFocus }
 function StepOptions({ recording: { demo, text, recorder }, index, editAndFocus }: StepProps) {
   const step = demo.steps[index]!;
   const lastAction = step.interventions.at(-1)?.after ?? -1;
-  const durations = new Set([...DURATIONS.filter((one) => one > lastAction), step.duration]);
+  const durations = new Set([
+    ...DURATIONS.filter((duration) => duration > lastAction),
+    step.duration,
+  ]);
   const ask = (): void => recorder.write(index, { ...step, question: NEW_QUESTION });
   return (
     <div className="record-options">

@@ -32,9 +32,9 @@ export function stepName(
   if (interventions.length === 0) return duration > 0 ? text.wait : text.remark;
   return interventions
     .map(
-      (one) =>
-        commonActionName(recording, one) ??
-        capital(interventionPhrase(recording, { ...one, at: 0 })),
+      (intervention) =>
+        commonActionName(recording, intervention) ??
+        capital(interventionPhrase(recording, { ...intervention, at: 0 })),
     )
     .join(' · ');
 }

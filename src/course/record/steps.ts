@@ -64,7 +64,10 @@ export function joined(first: RecordedStep, second: RecordedStep): RecordedStep 
   const caption = `${first.caption} ${second.caption}`.trim();
   const interventions = [
     ...first.interventions,
-    ...second.interventions.map((one) => ({ ...one, after: offset + one.after })),
+    ...second.interventions.map((intervention) => ({
+      ...intervention,
+      after: offset + intervention.after,
+    })),
   ];
   const question = first.question ?? second.question;
   const fits =

@@ -29,7 +29,7 @@ const UNTRIED: TrialsState = {
 export function answersAmong(results: readonly Trial[], price: string): number[] {
   const priceOf = ({ values }: Trial): number => values[price] ?? Infinity;
   const least = Math.min(...results.filter(({ passes }) => passes).map(priceOf));
-  return results.flatMap((one, at) => (one.passes && priceOf(one) === least ? at : []));
+  return results.flatMap((result, at) => (result.passes && priceOf(result) === least ? at : []));
 }
 
 /** `answers` is null until every option is measured. The question is settled once one was found or shown. */

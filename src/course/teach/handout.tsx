@@ -105,7 +105,7 @@ export function Handout(
           {talkMinutes > 0 && <Sheet textContext={textContext} talkMinutes={talkMinutes} />}
           <h2>{messages.answers}</h2>
           {ready.gradedResults ? (
-            <Answers {...{ textContext, bets }} gradedResults={ready.gradedResults} />
+            <Answers textContext={textContext} bets={bets} gradedResults={ready.gradedResults} />
           ) : (
             <p>{messages.failed}</p>
           )}

@@ -5,12 +5,15 @@ import { scenarioOf } from '../lesson/form.ts';
 import { personName, placeName } from '../../ui/text/names.ts';
 import type { LessonTextProps } from '../lesson/views/kit.ts';
 
-const [WIDTH, HEIGHT] = [300, 220];
+const WIDTH = 300;
+const HEIGHT = 220;
 /** Margins for the labels of the outermost sites. */
-const [SIDE, TOP] = [55, 22];
+const SIDE = 55;
+const TOP = 22;
 
 function spread(values: readonly number[], from: number, to: number): (value: number) => number {
-  const [least, most] = [Math.min(...values), Math.max(...values)];
+  const least = Math.min(...values);
+  const most = Math.max(...values);
   return (value) => from + (to - from) * (most > least ? (value - least) / (most - least) : 0.5);
 }
 

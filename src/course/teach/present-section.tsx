@@ -98,7 +98,8 @@ export function PresentSection() {
   return (
     <PageSection title={text.present} hint={text.presentHint}>
       <Subjects
-        {...{ context, subject }}
+        context={context}
+        subject={subject}
         choose={(one) => choices.setState({ subject: one })}
         openTitle={open === 'current' ? openTitle : null}
       />
@@ -107,7 +108,7 @@ export function PresentSection() {
           <Select<number>
             aria-label={text.which.talk}
             value={minutes}
-            options={TALKS.map((each) => [each, text.minutes({ minutes: each })])}
+            options={TALKS.map((talk) => [talk, text.minutes({ minutes: talk })])}
             onChange={(one) => choices.setState({ minutes: one })}
           />
         )}

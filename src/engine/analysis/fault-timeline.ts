@@ -96,14 +96,20 @@ export function spansOf(scenario: Scenario, interventions: readonly Intervention
       }
     }
   };
-  for (const one of interventions.toSorted((a, b) => a.at - b.at)) {
-    if (one.kind === 'storm')
-      spans.push({ kind: 'storm', target: '', since: one.at, until: one.at + one.duration });
+  for (const intervention of interventions.toSorted((a, b) => a.at - b.at)) {
+    if (intervention.kind === 'storm')
+      spans.push({
+        kind: 'storm',
+        target: '',
+        since: intervention.at,
+        until: intervention.at + intervention.duration,
+      });
     // A crash ends a pause, and a crashed host cannot be paused.
-    if (one.kind === 'crash') change(one.at, ['pause', [one.host], false]);
-    if (one.kind === 'pause' && open.has(`crash ${one.host}`)) continue;
-    const made = changeOf(scenario, one);
-    if (made) change(one.at, made);
+    if (intervention.kind === 'crash')
+      change(intervention.at, ['pause', [intervention.host], false]);
+    if (intervention.kind === 'pause' && open.has(`crash ${intervention.host}`)) continue;
+    const made = changeOf(scenario, intervention);
+    if (made) change(intervention.at, made);
   }
   return spans;
 }
@@ -232,7 +238,7 @@ export class FaultTimeline {
   latestPartition({ kind, since, until }: OutcomeWindow, now: Micros): Partition | undefined {
     if (kind === 'run') return undefined;
     const own = this.faultPeriods.filter(
-      (one) => one.until > since && one.since < (until ?? now + 1),
+      (period) => period.until > since && period.since < (until ?? now + 1),
     );
     return lasting(own, now).findLast(({ partition }) => partition)?.partition;
   }

@@ -122,7 +122,8 @@ function pairSpan({ sites, fibres, hosts }: Scenario): DelayRange | null {
   for (const { id: via } of sites) {
     for (const { id: a } of sites) {
       for (const { id: b } of sites) {
-        const [first, second] = [routeOf(a, via), routeOf(via, b)];
+        const first = routeOf(a, via);
+        const second = routeOf(via, b);
         if (first && second && a !== b) offer(a, b, joined(first, second));
       }
     }

@@ -36,11 +36,11 @@ const hostOf = ({ scenario, replicas }: Simulation, slot: number): string =>
 /** Null where the run keeps no record that could tell: after a mode switch, a forced failover, or a bug in Raft. */
 export function effectOf(simulation: Simulation, payment: OperationRecord): PaymentEffect | null {
   const service = Object.keys(simulation.scenario.services).indexOf(payment.service);
-  const replicas = simulation.replicas.filter((one) => one.service === service);
+  const replicas = simulation.replicas.filter((replica) => replica.service === service);
   const { marks } = simulation.writes.ofService(service);
   const isSwitched = marks.at(0)?.kind === 'switch' && marks.at(0)!.at >= payment.invokedAt;
   const hasBug = simulation.scenario.services[payment.service]!.raft?.bug !== undefined;
-  if (isSwitched || hasBug || replicas.some((one) => branchOf(one) > 0)) return null;
+  if (isSwitched || hasBug || replicas.some((replica) => branchOf(replica) > 0)) return null;
   const watch = simulation.observer(PaymentWatch)!;
   const watched = watch.find(payment.id);
   if (!watched && watch.mayHaveArrived(payment.id)) return null;
@@ -95,8 +95,10 @@ function effectInVersions(
   const hasSpread =
     holding.some(({ up }) => up) &&
     replicas.every(
-      (one) =>
-        holding.includes(one) || !owners.includes(hostOf(simulation, one.slot)) || isBehind(one),
+      (replica) =>
+        holding.includes(replica) ||
+        !owners.includes(hostOf(simulation, replica.slot)) ||
+        isBehind(replica),
     );
   return hasSpread
     ? { result: 'paid', why: 'spread' }

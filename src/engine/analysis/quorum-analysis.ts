@@ -130,7 +130,8 @@ function leastSharing(config: DynamoConfig, { owners }: PreferenceList) {
   const regions = [...new Set(config.members.map(region))];
   const asked = (level: ConsistencyLevelName | number): Requirement[] =>
     regions.map((local) => requirement(level, owners, region, local));
-  const [writes, reads] = [asked(config.write), asked(config.read)];
+  const writes = asked(config.write);
+  const reads = asked(config.read);
   const sharing = (write: Requirement, read: Requirement) => ({
     write,
     read,

@@ -22,13 +22,15 @@ type Sources = ReadonlyMap<MicroOperation, RecordedTransaction | null>;
 function sourcesOf(transactions: Transactions, init: unknown): Sources {
   const versionOf = (key: string, value: unknown): string => JSON.stringify([key, value]);
   const writers = new Map<string, RecordedTransaction[]>();
-  for (const one of transactions) {
+  for (const transaction of transactions) {
     const last = new Map(
-      one.microOperations.filter(({ f }) => f === 'w').map(({ key, value }) => [key, value]),
+      transaction.microOperations
+        .filter(({ f }) => f === 'w')
+        .map(({ key, value }) => [key, value]),
     );
     for (const [key, value] of last) {
       const version = versionOf(key, value);
-      writers.set(version, [one, ...(writers.get(version) ?? []).slice(0, 1)]);
+      writers.set(version, [transaction, ...(writers.get(version) ?? []).slice(0, 1)]);
     }
   }
   const sources = new Map<MicroOperation, RecordedTransaction | null>();
@@ -61,7 +63,8 @@ function searchAt(level: Isolation, units: readonly SerialUnit[]): SerialOrder {
 
 /** An order in which each write precedes its readers, which is all that read committed asks. */
 function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
-  const [seen, order] = [new Set<SerialUnit>(), new Set<SerialUnit>()];
+  const seen = new Set<SerialUnit>();
+  const order = new Set<SerialUnit>();
   const open = units.toSorted((a, b) => b.completeIndex - a.completeIndex);
   for (let unit = open.pop(); unit; unit = open.pop()) {
     if (seen.has(unit)) order.add(unit);
@@ -74,7 +77,8 @@ function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
 /** Adds Adya's dependencies, given that `units` are in the order of their writes. */
 function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): void {
   const places = new Map<SerialUnit | null, number>(units.map((unit, at) => [unit, at]));
-  const [latest, next] = [new Map<string, number>(), new Map<string, number>()];
+  const latest = new Map<string, number>();
+  const next = new Map<string, number>();
   for (const [at, { writtenKeys }] of units.entries()) {
     for (const key of writtenKeys) {
       const before = latest.get(key) ?? -1;
@@ -95,7 +99,8 @@ function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): 
 
 /** Removes ever smaller runs of transactions while the rest still `fails`, within a budget linear in their number. */
 function shrunk(all: Transactions, fails: (part: Transactions) => boolean): Transactions {
-  let [part, budget] = [all, stepsFor(all.length)];
+  let part = all;
+  let budget = stepsFor(all.length);
   for (let piece = all.length; piece > 1;) {
     piece = Math.ceil(piece / 2);
     for (let at = 0; at < part.length && budget > 0;) {

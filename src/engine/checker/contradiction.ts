@@ -47,7 +47,7 @@ export function explainAmong(
 ): (Explained & { readonly contradiction: OrderCycle }) | null {
   const ids = new Set([INITIAL, ...members.map(({ id }) => id)]);
   const blamed = members.findIndex(({ id }) => id === blame);
-  const recorded = members.map((one, index) => asRecorded(one, index, ids));
+  const recorded = members.map((member, index) => asRecorded(member, index, ids));
   const found = contradictionOf(
     orderingCycleOf('update-register', INITIAL, recorded, blamed),
     blamed,

@@ -89,14 +89,16 @@ export function lanesOf(
   const completions = completionsOf(events, marks.operations);
   const unexplained = unexplainedViolation(marks, completions, firstBad);
   const requests: Request[] = [];
-  let [start, end] = [Infinity, -Infinity];
+  let start = Infinity;
+  let end = -Infinity;
   for (const operation of marks.operations) {
     const { index, call, type, f } = operation;
     const ended = stamps[completions[index]!] ?? null;
     const begun = stamps[call] ?? ended;
     if (!begun) continue;
     if (begun.time === null) return null;
-    const [from, to] = [begun.time, Math.max(begun.time, ended?.time ?? begun.time)];
+    const from = begun.time;
+    const to = Math.max(begun.time, ended?.time ?? begun.time);
     // A comparison that fails is an answer.
     const isAnswered = type === 'ok' || (type === 'fail' && f === 'cas' && !ended?.hasError);
     const state = index === unexplained ? 'violation' : markedState(marks, index, isAnswered);
@@ -221,7 +223,8 @@ function outageAfter(cut: number, writes: readonly Request[]): number {
 function faultCells(faults: readonly FaultSpan[], cellAt: (time: number) => number): FaultSpan[] {
   const spans: { from: number; to: number }[] = [];
   for (const fault of faults) {
-    const [from, to] = [Math.floor(cellAt(fault.from)), Math.ceil(cellAt(fault.to))];
+    const from = Math.floor(cellAt(fault.from));
+    const to = Math.ceil(cellAt(fault.to));
     const last = spans.at(-1);
     if (last && from <= last.to) last.to = Math.max(last.to, to);
     else if (from < to) spans.push({ from, to });

@@ -75,7 +75,7 @@ function finalReads(
   const rest = operations
 
     // A read changes nothing. But an unanswered one that is marked as final says that those before it are not.
-    .filter((one) => one.f !== 'read' || isMarked(one))
+    .filter((operation) => operation.f !== 'read' || isMarked(operation))
     .reduce((latest, { call, end }) => Math.max(latest, end < Infinity ? end : call), -1);
   return reads.filter(({ call, end }) => call > rest && end > reads.at(-1)!.call);
 }
@@ -152,7 +152,7 @@ function readsLacking(
 const markRegister: Marker = (operations, { model, init }, marked) => {
   if (operations.some(({ f }) => f === 'append')) return [];
   const isRead = ({ f }: RecordedOperation): boolean => f === 'read' || f === 'get';
-  const writes = operations.filter((one) => !isRead(one) && one.type !== 'fail');
+  const writes = operations.filter((operation) => !isRead(operation) && operation.type !== 'fail');
   const inPlaceBy = new Map([[nameOf(firstUnder(init, operations[0]!.key)), -1]]);
   for (const { f, asked, end } of writes) {
     const name = nameOf(f === 'cas' ? (asked as readonly unknown[])[1] : asked);
@@ -160,7 +160,10 @@ const markRegister: Marker = (operations, { model, init }, marked) => {
     inPlaceBy.set(name, end);
   }
   const reads = operations.filter(
-    (one) => isRead(one) && one.type === 'ok' && (one.answered !== null || model !== 'cas-jepsen'),
+    (operation) =>
+      isRead(operation) &&
+      operation.type === 'ok' &&
+      (operation.answered !== null || model !== 'cas-jepsen'),
   );
   for (const { answered, end } of reads) {
     const name = nameOf(answered);

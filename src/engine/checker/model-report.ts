@@ -117,7 +117,7 @@ export function modelReportOfTransactions(
   transactions: readonly WeakModelTransaction[],
 ): ModelReport {
   const { rc, ra, cc } = judgeTransactions(transactions);
-  const accesses = transactions.map((each) => each.accesses);
+  const accesses = transactions.map((transaction) => transaction.accesses);
   const reads = accesses.flat().filter(({ f }) => f === 'read').length;
   const result = ({ verdict, why, proof }: ModelVerdict): ModelResult => {
     const operations = proof?.operations ?? [];

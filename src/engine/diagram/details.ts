@@ -196,7 +196,8 @@ function relatedTo(
   first?: LoggedMessage,
 ) {
   const hops = [...trace.messages.values()].map(hopOf);
-  const [start, end] = [first && hopOf(first), own.at(-1) && hopOf(own.at(-1)!)];
+  const start = first && hopOf(first);
+  const end = own.at(-1) && hopOf(own.at(-1)!);
   const past = start ? pastOf(hops, start.from, start.sent) : new Map();
   const future = end?.delivered ? futureOf(hops, end.to, end.delivered) : new Map();
   const related: Record<number, 'own' | 'past' | 'future'> = {};
@@ -223,7 +224,7 @@ export function detailsOf(
     const related = relatedTo(trace, diagram, [...chainTo(trace, message), message], message);
     return { ...messageDetailsOf(trace, message), related };
   }
-  const record = kind === 'request' && trace.requests.find((one) => one.id === id);
+  const record = kind === 'request' && trace.requests.find((request) => request.id === id);
   if (!record) return null;
   const own = diagram.messages.flatMap((one) =>
     one.request === id ? (trace.messages.get(one.id) ?? []) : [],

@@ -71,11 +71,11 @@ class DiagramBuilder {
     const parties = inOrder(trace, partyOf, this.takingPart(arrows));
     const faults = faultsOf(trace, parties, until);
     const messages = arrows
-      .map((one) => ({
-        ...one,
-        from: parties.indexOf(one.from),
-        to: parties.indexOf(one.to),
-        endsAt: one.end === 'waiting' ? until : one.endsAt,
+      .map((arrow) => ({
+        ...arrow,
+        from: parties.indexOf(arrow.from),
+        to: parties.indexOf(arrow.to),
+        endsAt: arrow.end === 'waiting' ? until : arrow.endsAt,
       }))
       .filter((one) => one.from >= 0 && one.to >= 0 && one.sentAt <= until)
       .sort((a, b) => a.sentAt - b.sentAt);
@@ -90,7 +90,7 @@ class DiagramBuilder {
         return { id: party.id, kind: party.kind, states, ...(standing && { standing }) };
       }),
       requests: requests
-        .map((one) => requestOf(trace, one, parties.indexOf(partyOf(-1 - one.client))))
+        .map((request) => requestOf(trace, request, parties.indexOf(partyOf(-1 - request.client))))
         .filter(({ lane }) => lane >= 0),
       messages,
       marks: marks.filter(({ lane, at }) => lane >= 0 && at <= until).sort((a, b) => a.at - b.at),
@@ -142,7 +142,7 @@ class DiagramBuilder {
   private lastEventOf(arrows: readonly Arrow[], events: readonly PartyMark[]): Micros {
     const { requests, judge, from, until } = this.trace;
     const times = [
-      ...requests.map((one) => judge.endOf(one)),
+      ...requests.map((request) => judge.endOf(request)),
       ...arrows.map(({ endsAt, end }) => (end === 'waiting' ? until : endsAt)),
       ...[...this.replicaMarks, ...events].map(({ at }) => at),
     ];
@@ -155,7 +155,7 @@ class DiagramBuilder {
     const { id, from, to, kind, sentAt, messageClass, status } = flight;
     const [sender, receiver] = [from, to].map((end) => this.replicas.get(this.partyOf(end)));
     if (messageClass === 'vote' && shows.has('logs')) sender?.markLog(sentAt);
-    const { op, reply } = requests.find((one) => one.id === this.served.get(id)) ?? {};
+    const { op, reply } = requests.find((request) => request.id === this.served.get(id)) ?? {};
     if (!op || this.partyOf(Math.max(from, to)).kind === 'service') return;
     // A coordinator answers with the newest of several values, which need not be its own.
     const isOwnValue =
@@ -171,9 +171,9 @@ class DiagramBuilder {
       ...mark,
       lane: parties.indexOf(party),
     }));
-    const values = marks.filter((one) => one.is === 'value');
+    const values = marks.filter((mark) => mark.is === 'value');
     // Messages that leave together are named once.
-    return [...new Map(marks.map((one) => [JSON.stringify(one), one])).values()].map((mark) =>
+    return [...new Map(marks.map((mark) => [JSON.stringify(mark), mark])).values()].map((mark) =>
       mark.is === 'stored'
         ? { ...mark, value: values.find(({ version }) => version === mark.request) ?? null }
         : mark,

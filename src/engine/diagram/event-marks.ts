@@ -93,7 +93,7 @@ export function noteMarks({ notes, requests, shows }: Trace, partyOf: PartyOf): 
 export function electionMarks(trace: Trace, partyOf: PartyOf, all: readonly Candidacy[]) {
   const { notes, changes, shows } = trace;
   const termAt = (slot: number, time: Micros): number =>
-    changes.findLast((one) => one.slot === slot && one.at <= time)?.term ?? 0;
+    changes.findLast((change) => change.slot === slot && change.at <= time)?.term ?? 0;
   const noted = all.flatMap(({ messages, isDrawn }) => {
     const ask = messages.find(({ flight }) => flight.kind !== 'timeout-now')?.flight;
     if (!isDrawn || !ask) return [];

@@ -45,24 +45,31 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
     const [host, peer] = target.split(' ').toReversed() as [string, string?];
     const isHit = (id: string): boolean =>
       spans.some(
-        (one) =>
-          one.kind === kind &&
-          one.target.split(' ').at(-1) === id &&
-          one.since <= since &&
-          since < one.until,
+        (span) =>
+          span.kind === kind &&
+          span.target.split(' ').at(-1) === id &&
+          span.since <= since &&
+          since < span.until,
       );
     // A service's lane has a fault once all its replicas have it.
     const lane = parties.findIndex(
-      (one) => hostsOf(one).includes(host) && hostsOf(one).every(isHit),
+      (party) => hostsOf(party).includes(host) && hostsOf(party).every(isHit),
     );
     const cause = interventions.findLast(
-      (one) =>
-        one.at <= until &&
-        ((kind === 'skew' && one.kind === 'skew' && one.host === host && one.offset !== 0) ||
-          (one.kind === 'set' && one.path === `hosts.${host}.${kind}` && one.value > 0)),
+      (intervention) =>
+        intervention.at <= until &&
+        ((kind === 'skew' &&
+          intervention.kind === 'skew' &&
+          intervention.host === host &&
+          intervention.offset !== 0) ||
+          (intervention.kind === 'set' &&
+            intervention.path === `hosts.${host}.${kind}` &&
+            intervention.value > 0)),
     );
     const amount = cause && ('offset' in cause ? cause.offset : 'value' in cause && cause.value);
-    const other = parties.find((one) => one.kind === 'service' && hostsOf(one).includes(peer!));
+    const other = parties.find(
+      (party) => party.kind === 'service' && hostsOf(party).includes(peer!),
+    );
     if (['storm', 'loss', 'extra'].includes(kind)) add({ kind, lane: null }, since, end);
     else if (kind !== 'cut' && lane >= 0)
       add(

@@ -19,12 +19,12 @@ export type PartyOf = (end: Endpoint) => Party;
 export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
   const { scenario, replicas } = simulation;
   const services = Object.entries(scenario.services);
-  const siteOf = (id: string): number => scenario.sites.findIndex((one) => one.id === id);
+  const siteOf = (id: string): number => scenario.sites.findIndex((site) => site.id === id);
   const clients = scenario.clients.map(({ id, site }, client) => ({
     id,
     kind: 'client' as const,
     slots: [] as Slot[],
-    site: requests.findLast((one) => one.client === client)?.place ?? siteOf(site),
+    site: requests.findLast((request) => request.client === client)?.place ?? siteOf(site),
   }));
   const isAcrossServices = keys.filter(Boolean).length > 1;
   const byService = new Map<number, Party>();
@@ -33,7 +33,9 @@ export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
     const { id, site } = scenario.hosts[host]!;
     const own = { id, kind: 'replica', slots: [slot], site: siteOf(site) } as const;
     if (isAcrossServices) {
-      const slots = replicas.flatMap((one) => (one.service === service ? one.slot : []));
+      const slots = replicas.flatMap((replica) =>
+        replica.service === service ? replica.slot : [],
+      );
       if (!byService.has(service))
         byService.set(service, { ...own, id: name, kind: 'service', slots });
       return byService.get(service)!;
@@ -76,7 +78,8 @@ export function inOrder(trace: Trace, partyOf: PartyOf, taking: readonly Party[]
     return parties.toSorted((a, b) => rankOf(a) - rankOf(b));
   }, byLatitude);
   const placeOf = (client: Party): number => {
-    const { service, replica } = requests.find((one) => partyOf(-1 - one.client) === client) ?? {};
+    const { service, replica } =
+      requests.find((request) => partyOf(-1 - request.client) === client) ?? {};
     const host = service && scenario.services[service]!.hosts[replica!];
     const place = ordered.findIndex(({ id }) => id === host);
     // Of the clients that ask every replica, the first stands above them.
@@ -104,7 +107,8 @@ export function standingOf(
   if (!state || !isVoter(state)) return undefined;
   const { hosts } = last.scenario.services[query.service]!;
   const [voters = hosts] = last.deciders(query.service, query.key, [id]);
-  const [majority, isLeader] = [majorityOf(voters.length), state.role === 'leader'];
+  const majority = majorityOf(voters.length);
+  const isLeader = state.role === 'leader';
   return {
     votedFor: state.votedFor === null ? null : hosts[state.votedFor]!,
     // A leader stops counting at the majority.

@@ -105,10 +105,12 @@ export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyO
         ({ service, host }) =>
           service === replicas[slot]!.service && owners.includes(scenario.hosts[host]!.id),
       )
-      .filter((one) => !note.asked.includes(one.id) && partyOf(one.slot) !== partyOf(slot))
-      .map((one) => ({
+      .filter(
+        (replica) => !note.asked.includes(replica.id) && partyOf(replica.slot) !== partyOf(slot),
+      )
+      .map((replica) => ({
         from: partyOf(slot),
-        to: partyOf(one.slot),
+        to: partyOf(replica.slot),
         request: note.operation,
         sentAt: time,
         endsAt: time,
@@ -190,7 +192,8 @@ export function candidaciesOf(trace: Trace): Candidacy[] {
   const winning = new Set(changes.flatMap(({ role, by }) => (role === 'leader' ? by : [])));
   const isPreVote = ({ flight }: LoggedMessage): boolean => flight.kind.startsWith('pre-vote');
   const isHeld = [...chains.values()].flat().some((one) => !isPreVote(one));
-  let [defeats, since] = [0, 0];
+  let defeats = 0;
+  let since = 0;
   // Where an election is held, pre-votes that led to none are beside the point.
   const all = [...chains.values()].filter(
     (chain) => !isHeld || shows.has('heartbeats') || !chain.every(isPreVote),

@@ -78,7 +78,7 @@ export class ReplicaMarks {
     const terms = log.entries
       .slice(first - log.first, log.length - log.first)
       .map(({ term }) => term);
-    const last = this.marks.findLast((one) => one.is === 'log');
+    const last = this.marks.findLast((mark) => mark.is === 'log');
     if (last?.terms.join() !== terms.join()) this.mark({ is: 'log', terms, isCut: first > 1 }, at);
   }
 
@@ -93,8 +93,8 @@ export class ReplicaMarks {
 
   private lastShown(key: string, at: Micros) {
     return this.marks
-      .filter((one) => one.is === 'value')
-      .filter((one) => one.key === key && one.at <= at)
+      .filter((mark) => mark.is === 'value')
+      .filter((mark) => mark.key === key && mark.at <= at)
       .toSorted((a, b) => a.at - b.at)
       .at(-1);
   }
@@ -121,7 +121,7 @@ export class ReplicaMarks {
       if (this.party.kind === 'service') {
         // The first replica to apply a call stands for its service.
         const isOwn = requests.some(({ id }) => id === parentOperation(value.version));
-        const isShown = this.marks.some((one) => one.is === 'value' && isSame(one));
+        const isShown = this.marks.some((mark) => mark.is === 'value' && isSame(mark));
         if (!this.lastShown(value.key, at) || (isOwn && !isShown)) this.mark(value, at);
         return;
       }
@@ -179,11 +179,11 @@ export class ReplicaMarks {
       states.push({ at, role, term, write });
     if (!before || (before.role === role && (role !== 'leader' || before.term === term))) return;
     const noted = (kind: string) =>
-      trace.notes.find((one) => one.time === at && one.slot === slot && one.note.kind === kind)
+      trace.notes.find((note) => note.time === at && note.slot === slot && note.note.kind === kind)
         ?.note;
     if (role === 'leader') {
       const cause = trace.simulation.played.interventions.findLast(
-        (one) => one.kind !== 'invoke' && one.at <= at,
+        (intervention) => intervention.kind !== 'invoke' && intervention.at <= at,
       );
       const after = trace.shows.has('times') && cause && !change.isFirst ? at - cause.at : null;
       const isPromoted = noted('became-leader')?.['promoted'] === true;

@@ -18,11 +18,11 @@ export function requestOf(trace: Trace, record: OperationRecord, lane: number): 
   const missed = op.f !== 'read' && !judge.losses.has(id) && judge.writeMissedBy(record);
   const proof = (op.f === 'read' && judge.violations.get(id)?.operations) || [];
   const after = requests.findLast(
-    (one) =>
-      proof.includes(one.id) &&
-      one.op.f === 'read' &&
-      one.outcome === 'ok' &&
-      one.finishedAt <= invokedAt,
+    (request) =>
+      proof.includes(request.id) &&
+      request.op.f === 'read' &&
+      request.outcome === 'ok' &&
+      request.finishedAt <= invokedAt,
   );
   const judged = outcome && judge.outcome(record);
   return {
@@ -33,7 +33,8 @@ export function requestOf(trace: Trace, record: OperationRecord, lane: number): 
     isAgreed: judged === 'agreed',
     shouldBe: judged === 'lostWrite' ? null : (judge.shouldBe(record) ?? null),
     isExplained:
-      !missed || (requests.some((one) => one.id === missed.id) && !judge.losses.has(missed.id)),
+      !missed ||
+      (requests.some((request) => request.id === missed.id) && !judge.losses.has(missed.id)),
     seen: seen ? shownValue(simulation, service, op.key, seen) : null,
     write: writeOf(op.f === 'read' ? (seen?.id ?? 0) : id) ?? 0,
     stamp: shows.has('stamps') ? stampOf(trace, record) : null,

@@ -154,7 +154,7 @@ export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject 
   const requests = [...new Map(all.map((one) => [one.id, one])).values()].slice(0, MAX_EXPLAINED);
   return subject(
     requests,
-    requests.flatMap((one) => stretchesOf(simulation, judge, one)),
+    requests.flatMap((request) => stretchesOf(simulation, judge, request)),
     'repairs',
   );
 }

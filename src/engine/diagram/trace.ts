@@ -40,13 +40,13 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
   const { simulation, replay, cached = (_, compute) => compute() } = source;
   const { requests, stretches } = subject;
   const flows = simulation.flows && flowStateOf(simulation);
-  const calls = requests.flatMap((one) => flows?.callsOf(one) ?? []);
+  const calls = requests.flatMap((request) => flows?.callsOf(request) ?? []);
   const targets: readonly { readonly service: string; readonly key: Key }[] =
     requests.length > 0
       ? [...requests.map(({ service, op }) => ({ service, key: op.key })), ...calls]
       : [query];
   const keys = Object.keys(simulation.scenario.services).map((service) => {
-    const own = targets.flatMap((one) => (one.service === service ? one.key : []));
+    const own = targets.flatMap((target) => (target.service === service ? target.key : []));
     // A flow's key holds its payments, and no value to show.
     return own.length > 0
       ? [...new Set(own)].filter((key) => !flows?.tableOf(service, key))
@@ -63,7 +63,8 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
   const messages = new Map<number, LoggedMessage>();
   for (const [at, recording] of recordings.entries())
     for (const logged of recording.loggedMessages) {
-      const [sendOrder, endOrder] = [logged.sendOrder + at * ORDERS, logged.endOrder + at * ORDERS];
+      const sendOrder = logged.sendOrder + at * ORDERS;
+      const endOrder = logged.endOrder + at * ORDERS;
       const one = { ...logged, sendOrder, endOrder };
       const { causedBy } = messages.get(one.flight.id) ?? one;
       // What became of a message between two stretches is not known.

@@ -25,7 +25,8 @@ export function ancestryOf(simulation: Simulation, writes: readonly OperationRec
   const earliest = Math.min(...writes.map(({ invokedAt }) => invokedAt));
   return (version: VersionId): number | null => {
     const path = new Set<VersionId>();
-    let [id, found] = [version, known.get(version)];
+    let id = version;
+    let found = known.get(version);
     while (found === undefined) {
       const write = simulation.operation(id);
       const isRoot = write?.op.f !== 'update' || (write.seen && write.finishedAt < earliest);

@@ -29,7 +29,8 @@ export class DeclaredMoments extends Moments {
       this.views.filter((one) => one.service === service).length,
     ));
     const { role, term, commitIndex } = protocol.facts(state);
-    const [leads, hasLed] = [role === 'leader', safety.latest[id]?.role === 'leader'];
+    const leads = role === 'leader';
+    const hasLed = safety.latest[id]?.role === 'leader';
     this.noted(now, slot, {
       kind: leads === hasLed ? 'changed' : leads ? 'became-leader' : 'stepped-down',
     });

@@ -93,7 +93,8 @@ export class VersionTable {
   }
 
   acknowledge(id: VersionId, by: readonly ReplicaId[]): void {
-    const [position, { acknowledged, had, late }] = [this.positions.get(id), this.columns];
+    const position = this.positions.get(id);
+    const { acknowledged, had, late } = this.columns;
     if (position === undefined || acknowledged.at(position) !== 0) return;
     const all = by.reduce((set, replica) => set | (1 << replica), 0);
     acknowledged.set(position, all);

@@ -91,9 +91,9 @@ export class WriteRecorder implements Observer {
         versions: versions.clone(),
       })) ?? world.services.map(newService);
     this.replicas =
-      from?.replicas.map((one) => ({
-        ...one,
-        latest: new Map(one.latest),
+      from?.replicas.map((replica) => ({
+        ...replica,
+        latest: new Map(replica.latest),
       })) ?? world.slots.map(newReplica);
   }
 

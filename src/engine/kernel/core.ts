@@ -102,7 +102,7 @@ export class Core {
 
   clone(
     observers: readonly RunObserver[] = this.observers.flatMap(
-      (one) => one.clone?.() ?? (one.isShared ? one : []),
+      (observer) => observer.clone?.() ?? (observer.isShared ? observer : []),
     ),
   ): Core {
     return new Core(this.draws, observers, this.trace.clone(), this);

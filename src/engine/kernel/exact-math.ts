@@ -9,7 +9,8 @@ const LN2_LOW = 1.9082149292705877e-10;
 
 /** x times 2^n, exact except for underflow and overflow. */
 function scale(x: number, n: number): number {
-  let [result, left] = [x, n];
+  let result = x;
+  let left = n;
   for (; left >= 512; left -= 512) result *= 2 ** 512;
   for (; left <= -512; left += 512) result *= 2 ** -512;
   for (; left >= 16; left -= 16) result *= 65536;
@@ -21,7 +22,8 @@ function scale(x: number, n: number): number {
 
 export function ln(x: number): number {
   if (!(x > 0) || x === Infinity) return x === 0 ? -Infinity : x === Infinity ? x : NaN;
-  let [mantissa, exponent] = [x, 0];
+  let mantissa = x;
+  let exponent = 0;
   for (; mantissa >= 65536; exponent += 16) mantissa /= 65536;
   for (; mantissa < 1 / 65536; exponent -= 16) mantissa *= 65536;
   for (; mantissa >= Math.SQRT2; exponent++) mantissa /= 2;

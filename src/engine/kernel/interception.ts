@@ -273,7 +273,7 @@ export class Interception {
   private find(act: ResolvedMessageIntervention): Transit | undefined {
     const { core, mail, gate } = this.port;
     const flying = mail.inFlight.places.filter(
-      (one): one is Transit => one?.status === 'flying' && one.sentAt <= core.now,
+      (place): place is Transit => place?.status === 'flying' && place.sentAt <= core.now,
     );
     const all = [...flying, ...gate.waiting, ...this.held];
     if (act.isOwn) return all.find(({ id }) => id === act.nth);

@@ -128,15 +128,15 @@ export class Kernel implements ClientOut {
 
   /** For each host, the number of inputs queued or in service. */
   get queues(): readonly number[] {
-    return this.replicaSet.hostQueues.map((one) => one?.length ?? 0);
+    return this.replicaSet.hostQueues.map((queue) => queue?.length ?? 0);
   }
 
   /** For each host, what its queue was offered and what it refused. */
   get intake() {
     const { hostQueues } = this.replicaSet;
     return {
-      offered: hostQueues.map((one) => one?.offered ?? null),
-      rejections: hostQueues.map((one) => one?.rejections ?? NO_REJECTIONS),
+      offered: hostQueues.map((queue) => queue?.offered ?? null),
+      rejections: hostQueues.map((queue) => queue?.rejections ?? NO_REJECTIONS),
     };
   }
 

@@ -81,7 +81,7 @@ export class ManualReply {
     const records = this.port.clients.history?.records ?? [];
     const service = records.findLast(({ id }) => id === asking)?.service;
     return records
-      .filter((one) => one.service === service && one.op.key === key)
+      .filter((record) => record.service === service && record.op.key === key)
       .flatMap(({ id, seen, data }) => [seen, data === undefined ? undefined : { id, data }])
       .findLast((value) => value?.data === replyValue);
   }

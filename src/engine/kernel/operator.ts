@@ -11,7 +11,9 @@ export type OperatorRequest = Extract<
 /** The highest epoch on any of the service's replicas. Each forced failover must start a higher epoch. */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(
-    ...replicas.map((one) => (one.service === service && one.protocol.branches?.rank(one)) || 0),
+    ...replicas.map(
+      (replica) => (replica.service === service && replica.protocol.branches?.rank(replica)) || 0,
+    ),
   );
 
 /**

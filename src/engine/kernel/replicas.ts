@@ -75,7 +75,7 @@ export class Replicas implements HostPort {
       this.byHost.map((replicas, host) => this.hostQueueOf(replicas, spec.hosts[host]!));
     this.timers = original?.timers.clone() ?? new Timers();
     this.protocolNames =
-      original?.protocolNames.slice() ?? spec.services.map((each) => each.protocol.name);
+      original?.protocolNames.slice() ?? spec.services.map((service) => service.protocol.name);
     this.effects = new Effects(this, core.subscribers.noted.length > 0, spec.calls?.(this.all));
     this.queueTimer = (at, timer) => core.schedule(at, EVENT.timer, timer);
   }

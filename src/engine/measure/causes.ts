@@ -104,7 +104,7 @@ export class ViolationCauseTracker {
     copy.origins = this.origins.clone();
     copy.answerTimes = this.answerTimes.clone();
     copy.firstStoredTimes = this.firstStoredTimes.clone();
-    copy.outages = this.outages.map((outages) => outages.map((each) => ({ ...each })));
+    copy.outages = this.outages.map((outages) => outages.map((outage) => ({ ...outage })));
     copy.notHintedFor = this.notHintedFor.clone();
     copy.localReads = this.localReads.clone();
     copy.servicesWithoutConsensus = this.servicesWithoutConsensus;

@@ -24,7 +24,8 @@ export class CutIntervals {
   }
 
   partitionBetween(a: Slot, b: Slot, from: Micros, to: Micros): CutInterval | undefined {
-    const [here, there] = [this.world.slots[a]!.site, this.world.slots[b]!.site];
+    const here = this.world.slots[a]!.site;
+    const there = this.world.slots[b]!.site;
     return this.intervals.find(
       ({ since, componentOfSite }, i) =>
         since <= to &&

@@ -19,13 +19,13 @@ export class FaultIntervals {
 
   /** Records the start of a fault, unless it is already open: every replica on a paused host reports the same pause. */
   recordStart(kind: FaultInterval['kind'], from: number, to: number, since: Micros): void {
-    if (this.intervals.some((each) => isOpen(each, kind, from, to))) return;
+    if (this.intervals.some((interval) => isOpen(interval, kind, from, to))) return;
     this.intervals = [...this.intervals, { kind, from, to, since, until: Infinity }];
   }
 
   ended(what: FaultInterval['kind'], from: number, to: number, until: Micros): void {
-    this.intervals = this.intervals.map((each) =>
-      isOpen(each, what, from, to) ? { ...each, until } : each,
+    this.intervals = this.intervals.map((interval) =>
+      isOpen(interval, what, from, to) ? { ...interval, until } : interval,
     );
   }
 
@@ -38,11 +38,12 @@ export class FaultIntervals {
     until: Micros,
   ): FaultInterval | undefined {
     return this.intervals.find(
-      (each) =>
-        each.kind === what &&
-        ((each.from === a && each.to === b) || (each.from === b && each.to === a)) &&
-        each.since <= until &&
-        each.until >= since,
+      (interval) =>
+        interval.kind === what &&
+        ((interval.from === a && interval.to === b) ||
+          (interval.from === b && interval.to === a)) &&
+        interval.since <= until &&
+        interval.until >= since,
     );
   }
 

@@ -32,8 +32,8 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
   const { merges } = measurer.world;
   const world = worldOf(measurer.world, part);
   const marks: number[] = [];
-  const own = history.records.filter((one, at) => {
-    const isOwn = isInSubset(part, one);
+  const own = history.records.filter((record, at) => {
+    const isOwn = isInSubset(part, record);
     if (isOwn) marks.push(all.marks[at]!);
     return isOwn;
   });

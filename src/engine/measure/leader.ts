@@ -10,9 +10,9 @@ const termOf = ({ protocol, state }: ReplicaView): number => protocol.facts(stat
 export const leadersAmong = (replicas: readonly ReplicaView[], service?: number): ReplicaView[] =>
   replicas
     .filter(
-      (one) =>
-        one.service === (service ?? one.service) &&
-        one.state !== undefined &&
-        one.protocol.facts(one.state).role === 'leader',
+      (replica) =>
+        replica.service === (service ?? replica.service) &&
+        replica.state !== undefined &&
+        replica.protocol.facts(replica.state).role === 'leader',
     )
     .sort((a, b) => branchOf(b) - branchOf(a) || termOf(b) - termOf(a));

@@ -187,7 +187,8 @@ export class Measurer implements Observer {
   }
 
   measures(now: Micros): Measures {
-    const [watched, sessions] = [this.attached(), this.sessions.flush()];
+    const watched = this.attached();
+    const sessions = this.sessions.flush();
     return {
       ...this.availability.measures(this.world.sites),
       ...this.series.measures(),

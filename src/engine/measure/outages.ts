@@ -28,7 +28,8 @@ function outagesIn<R extends Timed>(requests: readonly R[], isFailed: IsFailed<R
     unanswered = [];
   };
   // A success ends an outage only if at least half of the requests in the next `RECOVERY_WINDOW` succeed.
-  let [ahead, lead] = [0, 0];
+  let ahead = 0;
+  let lead = 0;
   const score = (request: R): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {
     while ((requests[ahead]?.invokedAt ?? Infinity) < request.invokedAt + RECOVERY_WINDOW)

@@ -77,12 +77,16 @@ function pack(carriers: readonly CarrierMessage[]): Packed {
 
 function unpack(numbers: Packed): CarrierMessage[] {
   const carriers: CarrierMessage[] = [];
-  let [id, sentAt] = [0, 0];
+  let id = 0;
+  let sentAt = 0;
   for (let i = 0; i < numbers.length;) {
-    const [head, dueAt] = [numbers[i++]!, numbers[i++]!];
+    const head = numbers[i++]!;
+    const dueAt = numbers[i++]!;
     const ends = Math.floor(head / FLAGS);
-    if (head & HAS_ID_AND_TIME) [id, sentAt] = [numbers[i++]!, numbers[i++]!];
-    else id++;
+    if (head & HAS_ID_AND_TIME) {
+      id = numbers[i++]!;
+      sentAt = numbers[i++]!;
+    } else id++;
     const carrier = carrierOf({
       id,
       from: Math.floor(ends / SLOT_LIMIT),

@@ -22,11 +22,13 @@ export class ExactQuantiles {
 
   /** The quantile of this list and `other` together, without merging them. */
   quantileWith(other: ExactQuantiles, share: number): number | null {
-    const [own, others] = [this.ascending, other.ascending];
+    const own = this.ascending;
+    const others = other.ascending;
     if (own.length + others.length === 0) return null;
     const rank = nearestRank(own.length + others.length, share);
     // Finds how many of the `rank` smallest values are this list's.
-    const [least, most] = [Math.max(0, rank - others.length), Math.min(rank, own.length)];
+    const least = Math.max(0, rank - others.length);
+    const most = Math.min(rank, own.length);
     const low = firstWhere(least, most, (at) => own[at]! >= others[rank - at - 1]!);
     return Math.max(own[low - 1] ?? -Infinity, others[rank - low - 1] ?? -Infinity);
   }

@@ -111,7 +111,7 @@ export class RaftSafety {
   }
 
   private report(property: RaftProperty, index: number, first: Witness, second: Witness): void {
-    if (this.violations.some((one) => one.property === property)) return;
+    if (this.violations.some((violation) => violation.property === property)) return;
     const at = Math.max(first.at, second.at);
     this.violations = [...this.violations, { property, at, index, witnesses: [first, second] }];
   }

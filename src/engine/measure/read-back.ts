@@ -38,7 +38,8 @@ export function readBack(
   const byDelay = new Map<Micros, number[]>();
   const behind = stalenessOf(records);
   for (const { id, client } of records) {
-    const [after, misses] = [afterOf(client), behind.get(id)?.k];
+    const after = afterOf(client);
+    const misses = behind.get(id)?.k;
     if (after === undefined || misses === undefined) continue;
     const known = byDelay.get(after);
     if (known) known.push(misses);

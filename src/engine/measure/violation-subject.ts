@@ -19,7 +19,8 @@ export function readerOf(
 ): ViolationSubject {
   const [first, second] = violation.versions;
   if (violation.kind === 'fork') {
-    const [a, b] = [history.operation(first ?? 0), history.operation(second ?? 0)];
+    const a = history.operation(first ?? 0);
+    const b = history.operation(second ?? 0);
     if (!a || !b) return { reader: undefined, missedVersion: undefined };
     return a.invokedIndex < b.invokedIndex
       ? { reader: b, missedVersion: a.id }
@@ -47,7 +48,8 @@ function subjectOfOrderConflict(
   history: History,
   orderOf: OrderOf,
 ): ViolationSubject {
-  const [a, b] = [history.operation(first!), history.operation(second!)];
+  const a = history.operation(first!);
+  const b = history.operation(second!);
   const wasOver = (one?: OperationRecord, other?: OperationRecord): boolean =>
     one !== undefined && other !== undefined && one.finishedIndex < other.invokedIndex;
   // Order the two versions by when they were written, or by timestamp if the writes were concurrent.

@@ -27,14 +27,16 @@ export function intervalsOf(
   const isCutOff = cutOffAt(simulation);
   const length = (simulation.now + 1 - since) / INTERVALS;
   const groups = Array.from({ length: INTERVALS }, (): OperationRecord[] => []);
-  for (const one of requests) groups[Math.floor((one.invokedAt - since) / length)]!.push(one);
+  for (const request of requests)
+    groups[Math.floor((request.invokedAt - since) / length)]!.push(request);
   const handovers = playedInterventions(simulation.scenario, simulation.played)
     .filter((one) => one.kind === 'members')
     .toSorted((a, b) => a.at - b.at);
   // No reply says where an unanswered write was due, but a change of voters does.
   const voterFor = ({ service, invokedAt }: OperationRecord) =>
-    handovers.findLast((one) => one.at <= invokedAt && (one.service ?? service) === service)
-      ?.hosts[0];
+    handovers.findLast(
+      (handover) => handover.at <= invokedAt && (handover.service ?? service) === service,
+    )?.hosts[0];
   let asked: string | null = null;
   let host: string | null = null;
   return groups.map((own, at) => {

@@ -46,7 +46,7 @@ function groupsOf(source: MechanismSource, mechanism: LanesMechanism): Group[] {
   return [...new Set(regions.values())]
     .map((region): Group => [
       region,
-      requests.filter((one) => regions.get(hostOf(simulation, one)) === region),
+      requests.filter((request) => regions.get(hostOf(simulation, request)) === region),
     ])
     .filter(([, own]) => own.length > 0);
 }
@@ -79,11 +79,13 @@ export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): Lan
       name,
       request: shown ? shownRequest(simulation, shown) : null,
       counts: count(requests),
-      anomalies: requests.filter((one) => blamed.has(one.id) && resultOf(one) !== 'stale').length,
+      anomalies: requests.filter(
+        (request) => blamed.has(request.id) && resultOf(request) !== 'stale',
+      ).length,
       isCutOff: !!shown && isCutOff(hostOf(simulation, shown), simulation.now),
       missed: missedBy(
         source,
-        requests.findLast((one) => resultOf(one) === 'stale'),
+        requests.findLast((request) => resultOf(request) === 'stale'),
       ),
       intervals: mechanism.by === 'median' ? [] : intervalsOf(source, requests, since),
     };

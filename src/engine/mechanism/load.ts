@@ -126,7 +126,7 @@ function levelsOf(source: MechanismSource, mechanism: LoadMechanism): LoadSnapsh
   const regions = new Map(hosts.map((host) => [host, regionOf(simulation, host)]));
   const requests = select(source, { ...mechanism, service });
   return [...new Set(regions.values())].slice(0, MAX_ROWS).map((place) => {
-    const own = requests.filter((one) => regions.get(hostOf(simulation, one)) === place);
+    const own = requests.filter((request) => regions.get(hostOf(simulation, request)) === place);
     return { place, asked: lastAsked(simulation, own).length, of: hosts.length };
   });
 }
@@ -137,7 +137,9 @@ export function loadOf(source: MechanismSource, mechanism: LoadMechanism): LoadS
   const machines = machinesOf(source, mechanism, axis);
   const totalOf = ({ requests, replication, checks }: Load) => requests + replication + checks;
   const columns = (machines[0]?.columns ?? []).map((_, at) =>
-    machines.map((one) => one.columns[at]!).reduce((a, b) => (totalOf(b) > totalOf(a) ? b : a)),
+    machines
+      .map((machine) => machine.columns[at]!)
+      .reduce((a, b) => (totalOf(b) > totalOf(a) ? b : a)),
   );
   const hostAt = new Map(machines.map(({ slot, host }) => [slot, host]));
   const change = simulation.policyChanges.find(

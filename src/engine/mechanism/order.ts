@@ -27,11 +27,11 @@ export function orderOf(source: MechanismSource): OrderSnapshot {
   const amounts = writes.map(({ op }) =>
     op.f === 'update' && op.change.kind === 'pay' ? amountOf(op.change) : null,
   );
-  const writers = writes.map((one, at) => {
-    const request = shownRequest(simulation, one);
-    const paid = one.outcome === 'ok' ? (amounts[at] ?? 0) : 0;
+  const writers = writes.map((write, at) => {
+    const request = shownRequest(simulation, write);
+    const paid = write.outcome === 'ok' ? (amounts[at] ?? 0) : 0;
     return {
-      ...roundTripsOf(source, one),
+      ...roundTripsOf(source, write),
       request,
       paid,
       place: regionOf(simulation, request.host),
@@ -46,7 +46,7 @@ export function orderOf(source: MechanismSource): OrderSnapshot {
     if (!first) return 'nobody';
     return first.some((host) => second!.includes(host)) ? 'together' : 'apart';
   };
-  const seen = amounts.includes(null) ? [] : writes.flatMap((one) => one.seen?.data ?? []);
+  const seen = amounts.includes(null) ? [] : writes.flatMap((write) => write.seen?.data ?? []);
   return {
     view: 'order',
     writers,

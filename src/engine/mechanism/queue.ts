@@ -76,12 +76,13 @@ function loadOf({ simulation }: MechanismSource, requests: readonly OperationRec
     unanswered: 0,
     waiting: 0,
   }));
-  for (const one of requests) {
-    const bar = bars[Math.floor((one.invokedAt - since) / barLength)]!;
-    bar[isUnanswered(one) ? 'unanswered' : one.outcome ? 'answered' : 'waiting']++;
+  for (const request of requests) {
+    const bar = bars[Math.floor((request.invokedAt - since) / barLength)]!;
+    bar[isUnanswered(request) ? 'unanswered' : request.outcome ? 'answered' : 'waiting']++;
   }
   return {
-    requests: requests.length - 1 - requests.findLastIndex((one) => now - one.invokedAt >= SECOND),
+    requests:
+      requests.length - 1 - requests.findLastIndex((request) => now - request.invokedAt >= SECOND),
     statusChecks: flows?.checking().length ?? 0,
     bars,
   };
@@ -96,7 +97,9 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   const retrying = new Set(congestion.retrying);
   // A client that retries under a new id has no open request between its tries.
   const latest = new Map(
-    requests.filter(({ client }) => retrying.has(client)).map((one) => [one.client, one]),
+    requests
+      .filter(({ client }) => retrying.has(client))
+      .map((request) => [request.client, request]),
   );
   const { resultOf } = resultsOf(simulation);
   const placeOf = (one: OperationRecord): QueuePlace => {
@@ -108,11 +111,11 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
     return inquiry ? (inquiry.outcome === null ? 'pending' : 'late') : 'timedOut';
   };
   const isSelected = scenario.clients.map(
-    (one) =>
-      matches(service, one.service) &&
-      matches(mechanism.site, one.site) &&
-      matches(mechanism.client, one.id) &&
-      mechanism.manual !== Boolean(one.workload),
+    (client) =>
+      matches(service, client.service) &&
+      matches(mechanism.site, client.site) &&
+      matches(mechanism.client, client.id) &&
+      mechanism.manual !== Boolean(client.workload),
   );
   const isShown = ({ client, op, dueAt }: UnsentRequest) =>
     isSelected[client] &&
@@ -131,7 +134,9 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   const { skipped } = simulation.requests.log;
   for (let at = 0; at < skipped.length; at++) if (isShown(skipped.at(at)!)) counts.notSent++;
   // A retry under a new id is not another customer, so only the latest try counts.
-  const latestTries = new Map(requests.map((one) => [simulation.firstTry(one.id) ?? one.id, one]));
+  const latestTries = new Map(
+    requests.map((request) => [simulation.firstTry(request.id) ?? request.id, request]),
+  );
   for (const one of latestTries.values()) counts[placeOf(one)]++;
   if (asksOnce) {
     const asked = new Set([...simulation.history, ...queued].map(({ client }) => client));
@@ -141,9 +146,9 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   return {
     view: 'queue',
     counts,
-    isFull: simulation.replicas.some((one) => {
-      const { count = 0, lastAt = 0 } = congestion.rejections[one.host] ?? {};
-      return matches(service, services[one.service]) && count > 0 && now - lastAt < FULL_FOR;
+    isFull: simulation.replicas.some((replica) => {
+      const { count = 0, lastAt = 0 } = congestion.rejections[replica.host] ?? {};
+      return matches(service, services[replica.service]) && count > 0 && now - lastAt < FULL_FOR;
     }),
     admissionRate: congestion.rate,
     retried: requests.filter(({ id }) => simulation.firstTry(id) === id).length,

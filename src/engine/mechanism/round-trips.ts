@@ -60,7 +60,8 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
   const replicas = replicasOf(simulation, service);
   const entry = hostOf(simulation, record);
   const coordinator =
-    messages.findLast((one) => isForward(one) && !one.death)?.to ?? replicas.get(entry)!.slot;
+    messages.findLast((message) => isForward(message) && !message.death)?.to ??
+    replicas.get(entry)!.slot;
   const sent = messages.filter(({ from }) => from === coordinator);
   const decidedAt =
     sent.find((one) => one.to < 0 || (isReply(one) && one.to !== coordinator))?.sentAt ?? Infinity;
@@ -69,7 +70,11 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
   const questions = outgoing.filter(({ sentAt }) => sentAt < decidedAt);
   const wasAnswered = ({ to, dueAt, death }: Flight): boolean => {
     const reply = messages.find(
-      (one) => one.from === to && one.to === coordinator && isReply(one) && one.sentAt >= dueAt,
+      (message) =>
+        message.from === to &&
+        message.to === coordinator &&
+        isReply(message) &&
+        message.sentAt >= dueAt,
     );
     return !death && !!reply && !reply.death && reply.dueAt <= Math.min(now, decidedAt);
   };

@@ -76,7 +76,7 @@ export function sequenceOf(source: MechanismSource, mechanism: SequenceMechanism
   if (without === undefined) return { view: 'diagram', diagrams: [own], span };
 
   const interventions = simulation.run.interventions.filter(
-    (one) => one.kind !== 'invoke' || one.client !== without,
+    (intervention) => intervention.kind !== 'invoke' || intervention.client !== without,
   );
   const replay = replayOf({ ...simulation.run, interventions });
   const twin = replay.simulationAt(Math.min(simulation.now, query.until));

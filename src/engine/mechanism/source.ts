@@ -97,8 +97,8 @@ export function replicasOf({ scenario, replicas }: Simulation, service: string) 
   const index = Object.keys(scenario.services).indexOf(service);
   return new Map<string, ReplicaView>(
     replicas
-      .filter((one) => one.service === index)
-      .map((one) => [scenario.hosts[one.host]!.id, one]),
+      .filter((replica) => replica.service === index)
+      .map((replica) => [scenario.hosts[replica.host]!.id, replica]),
   );
 }
 

@@ -71,7 +71,7 @@ export function spreadOf(source: MechanismSource, mechanism: SpreadMechanism): S
   const hosts = hostsToShow(simulation, [...replicas.keys()], mechanism.hosts);
   const reads = select(source, { key, operation: 'read' });
   const places = hosts.map((host) => {
-    const own = reads.filter((one) => hostOf(simulation, one) === host);
+    const own = reads.filter((read) => hostOf(simulation, read) === host);
     const stale = own.filter((one) => resultOf(one) === 'stale');
     return { host, own, stale, asked: lastAsked(simulation, own) };
   });

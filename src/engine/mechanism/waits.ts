@@ -61,12 +61,14 @@ export function waitsOf(
     (_, at) => [0, cutAt, repairedAt][at]! <= now,
   );
   const drawn = begun.filter(
-    (kind) => kind === begun.at(-1) || requests.some((one) => periodOf(one) === kind),
+    (kind) => kind === begun.at(-1) || requests.some((request) => periodOf(request) === kind),
   );
   const periods = drawn.slice(-2).map((kind) => ({
     kind,
     rows: places.map((place) => {
-      const own = requests.filter((one) => placeOf(one) === place && periodOf(one) === kind);
+      const own = requests.filter(
+        (request) => placeOf(request) === place && periodOf(request) === kind,
+      );
       const timed = own.filter(
         ({ op }) => !operation || (op.f === 'read') === (operation === 'read'),
       );

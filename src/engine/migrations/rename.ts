@@ -64,7 +64,8 @@ export function renamed<T>(data: T, root: Renames, report?: (renaming: Renaming)
     const entries = Object.entries(value).map(([from, item]) => {
       const [to, inner] = lookUp(table, from);
       if (!inner || (to !== from && isTaken(value, table, to))) return [from, item] as const;
-      const [here, there] = [joined(path, to), joined(writtenPath, from)];
+      const here = joined(path, to);
+      const there = joined(writtenPath, from);
       if (to !== from) report?.({ path: here, writtenPath: there, from, to });
       const result = visit(item, inner, here, there);
       isChanged ||= to !== from || !Object.is(result, item);

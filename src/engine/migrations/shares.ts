@@ -55,7 +55,8 @@ export function scenarioWithMergedShares<Written>(written: Written): Written {
     );
     return merged === keys ? service : { ...fieldsIn(service), keys: merged };
   });
-  const [was, is] = [groupsOf(old), groupsOf({ services })];
+  const was = groupsOf(old);
+  const is = groupsOf({ services });
   const strategies = mapped(old['strategies'], (settings) => withJoins(settings, was, is));
   if (services === old['services'] && strategies === old['strategies']) return written;
   return { ...written, services, ...(strategies !== undefined && { strategies }) };

@@ -52,7 +52,7 @@ export type LedgerSource = Pick<Simulation, 'scenario' | 'history' | 'replicas'>
 function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['replicas'] {
   const running = onSurvivingBranch(replicas.filter(({ state }) => state));
   const surviving = onSurvivingBranch(replicas);
-  return replicas.filter((one) => (one.state ? running : surviving).includes(one));
+  return replicas.filter((replica) => (replica.state ? running : surviving).includes(replica));
 }
 
 /** For each service, its replicas and the versions they hold. Omits the losing side of a split brain. */
@@ -62,7 +62,7 @@ function replicasByService({ scenario, replicas }: LedgerSource) {
       id,
       withoutAbandoned(replicas.filter(({ service }) => service === index)).map((replica) => {
         const versions = replica.state ? replica.protocol.versions(replica.state) : [];
-        return { replica, held: new Map(versions.map((one) => [one.key, one])) };
+        return { replica, held: new Map(versions.map((version) => [version.key, version])) };
       }),
     ]),
   );

@@ -58,7 +58,7 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
   const byKey = new Map<string, Content>();
   /** The value that the running replicas will converge on for this key; null if all are down. */
   const newest = (service: string, key: Key): Content | null => {
-    const running = replicas.filter((one) => ids[one.service] === service && one.state);
+    const running = replicas.filter((replica) => ids[replica.service] === service && replica.state);
     const up = onSurvivingBranch(running);
     if (up.length === 0) return null;
     const name = `${service}/${key}`;

@@ -161,7 +161,8 @@ function inFlightOf(
   read: FlowState,
   links: readonly Link[],
 ): Pick<FlowsSeen, 'inFlight' | 'onHold'> {
-  let [sum, held] = [0, 0];
+  let sum = 0;
+  let held = 0;
   for (const callee of new Set(links.map((link) => link.callee))) {
     for (const [key, first] of Object.entries(scenario.services[callee]!.initial)) {
       const content = read.newest(callee, key);

@@ -30,7 +30,9 @@ function lacking(
   const services = Object.entries(scenario.services);
   return services.flatMap(([service, { initial, ...settings }], at) => {
     const kindOf = kindsOf(settings);
-    const slots = onSurvivingBranch(replicas.filter((one) => one.service === at && one.up));
+    const slots = onSurvivingBranch(
+      replicas.filter((replica) => replica.service === at && replica.up),
+    );
     return Object.keys(initial).map((key) => {
       const { join, missing } = kindOf(key);
       if (!join || !missing || (part && !(part.service === service && part.has(key)))) return 0;

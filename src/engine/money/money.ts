@@ -151,7 +151,8 @@ export function moneyBy(
   /** Maps the id of each posting (a debit or credit) that is on hold to the bank that holds the amount. */
   const holders = new Map<OperationId, string>();
   const changes = new Map<Key, number>();
-  let [onAccounts, atFirst] = [0, 0];
+  let onAccounts = 0;
+  let atFirst = 0;
   for (const [index, [bank, service]] of Object.entries(scenario.services).entries()) {
     const accounts = accountsAt(service);
     if (accounts.length === 0) continue;

@@ -65,7 +65,8 @@ function discrepancyOf(
   { postings, mayStillBePosted, batchInterval = Infinity }: AccountBook,
 ): Discrepancy | null {
   const { status, batch = 0 } = postings.get(one.id) ?? {};
-  const [operations, rupees] = [[one], paymentAmountOf(one)];
+  const operations = [one];
+  const rupees = paymentAmountOf(one);
   if (one.outcome !== 'ok')
     return status === 'taken' ? { kind: 'untold', operations, rupees: -rupees } : null;
   if (status === 'refused') return { kind: 'declined', operations, rupees };
@@ -110,7 +111,7 @@ export function reconcile(
     amount: paymentAmountOf(one),
   });
   const conflicts = books.flatMap((book) =>
-    [belowZero(book), ...book.clientUpdates.map((one) => discrepancyOf(one, book))]
+    [belowZero(book), ...book.clientUpdates.map((update) => discrepancyOf(update, book))]
       .filter((found) => found !== null)
       .map(({ operations, ...found }): Conflict => {
         return { ...found, way: book.paymentMethod, key: book.key, payments: operations.map(paid) };

@@ -15,7 +15,8 @@ export function* branchesOf(
   if (first <= until) start.runUntil(first - 1);
   for (const interventions of branches) {
     const branch = start.clone();
-    for (const one of interventions.toSorted((a, b) => a.at - b.at)) branch.replay(one);
+    for (const intervention of interventions.toSorted((a, b) => a.at - b.at))
+      branch.replay(intervention);
     branch.runUntil(until);
     yield branch;
   }

@@ -26,7 +26,7 @@ function takenFrom(
   first: number,
   newest: Value,
 ): number | null {
-  const byId = new Map(updates.map((one) => [one.id, one]));
+  const byId = new Map(updates.map((update) => [update.id, update]));
   const possible = updates.filter(({ outcome }) => outcome !== 'failed' && outcome !== 'declined');
   const found = new Set<number>();
   const open = [{ id: newest.id, balance: newest.data ?? 0, taken: 0, guessed: [] as number[] }];

@@ -30,7 +30,7 @@ export const FAILOVER_MEASURES = {
       duration === 0 &&
       faultAt <= run.now &&
       faultAt < timeOf(filter.to ?? Infinity, run) &&
-      !requests.some((one) => one.invokedAt >= faultAt && isServed(one));
+      !requests.some((request) => request.invokedAt >= faultAt && isServed(request));
     const value = requests.length === 0 || isUntested ? null : duration / 1000;
     return { value, operations: unanswered.map(({ id }) => id) };
   },

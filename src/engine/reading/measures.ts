@@ -136,7 +136,7 @@ export function discrepancies(
   { kind, above = -Infinity, ...keys }: DiscrepancyFilter,
 ) {
   const found = reconcile(run, accounts(run, keys)).conflicts.filter(
-    (one) => (!kind || one.kind === CONFLICTS[kind]) && one.rupees > above,
+    (conflict) => (!kind || conflict.kind === CONFLICTS[kind]) && conflict.rupees > above,
   );
   return { found, operations: found.flatMap(({ payments }) => payments.map(({ id }) => id)) };
 }
@@ -252,7 +252,9 @@ export const MEASURES: {
   erased: (run, filter) => counted(withResult(run, lostWrites(run, filter), 'lost')),
   violatingAnswers(run, filter) {
     const { violations } = run.measures();
-    const ids = violations.flatMap((one) => (one.kind === 'fork' ? one.versions : [one.blame]));
+    const ids = violations.flatMap((violation) =>
+      violation.kind === 'fork' ? violation.versions : [violation.blame],
+    );
     return counted(among(run, filter, ids));
   },
   lostMerges: (run, { service }) => result(run.measures({ service, has: () => true }).lost ?? 0),
@@ -362,7 +364,7 @@ export const MEASURES: {
   },
   waiting(run, { service }) {
     if (service === undefined) return result(run.congestion.waiting);
-    const isSelected = run.scenario.clients.map((one) => matches(service, one.service));
+    const isSelected = run.scenario.clients.map((client) => matches(service, client.service));
     return result(run.requests.queued.filter(({ client }) => isSelected[client]).length);
   },
   discrepancies(run, filter) {

@@ -24,7 +24,9 @@ export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   return run.replicas.flatMap(({ slot, host, service: index, id: replica }) => {
     const service = Object.keys(services)[index]!;
     if (!matches(filter.service, service) || !matches(filter.host, hosts[host]!.id)) return [];
-    return [{ service, replica, changes: run.policyChanges.filter((one) => one.slot === slot) }];
+    return [
+      { service, replica, changes: run.policyChanges.filter((change) => change.slot === slot) },
+    ];
   });
 }
 

@@ -47,7 +47,7 @@ function resultsNow({ requests: { lostWrites, measurer } }: Simulation) {
   };
   const count = (requests: readonly OperationRecord[]): ResultCounts => {
     const counts = { ...NO_RESULTS };
-    for (const one of requests) counts[resultOf(one)]++;
+    for (const request of requests) counts[resultOf(request)]++;
     return counts;
   };
   return { resultOf, count };

@@ -105,8 +105,10 @@ export function keysOf({ scenario, replicas }: Simulation, filter: ReplicaFilter
   return Object.entries(scenario.services).flatMap(([service, { initial }], index) => {
     if (!matches(filter.service, service)) return [];
     const up = replicas.filter(
-      (one) =>
-        one.service === index && one.state && matches(filter.host, scenario.hosts[one.host]!.id),
+      (replica) =>
+        replica.service === index &&
+        replica.state &&
+        matches(filter.host, scenario.hosts[replica.host]!.id),
     );
     return Object.keys(initial)
       .filter((key) => matches(filter.key, key))

@@ -100,7 +100,8 @@ function isUndermined(
   played: RunSoFar,
   id: string,
 ): boolean {
-  const [was, is] = [before.services[id]!, played.scenario.services[id]!];
+  const was = before.services[id]!;
+  const is = played.scenario.services[id]!;
   const modes = modesOfService(played, id);
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
   // With a replicated log, writes never conflict, so the conflict resolution settings do not matter.

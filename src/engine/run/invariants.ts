@@ -21,7 +21,8 @@ export interface InvariantResult {
 function registersBelowZero({ history, scenario }: Simulation): number {
   const lowest = new Map<string, number>();
   for (const { service, op, data, seen } of history) {
-    const [name, value] = [`${service}/${op.key}`, Math.min(data ?? 0, seen?.data ?? 0)];
+    const name = `${service}/${op.key}`;
+    const value = Math.min(data ?? 0, seen?.data ?? 0);
     if (value >= (lowest.get(name) ?? 0)) continue;
     const {
       name: kind,

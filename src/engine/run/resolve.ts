@@ -124,7 +124,9 @@ function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof refused> | n
   if (!draft.crowd) return refused('missing', 'crowd');
   const crowd: Crowd = { ...draft.crowd, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };
   const service = crowdService(draft, crowd);
-  const key = draft.clients.find((one) => one.service === service && one.key !== undefined)?.key;
+  const key = draft.clients.find(
+    (client) => client.service === service && client.key !== undefined,
+  )?.key;
   draft.crowd = key === undefined ? crowd : { ...crowd, key };
   if (key !== undefined) draft.services[service]!.initial[key] = crowd.balance;
   return null;

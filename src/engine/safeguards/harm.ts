@@ -45,7 +45,8 @@ type Judged = OutcomePair & {
 
 /** Orders safeguards by the harm that they prevented. One that mattered alone comes before one that another hid. */
 export function worstFirst(a: Judged, b: Judged): number {
-  const [[ofA], [ofB]] = [a.harms, b.harms];
+  const [ofA] = a.harms;
+  const [ofB] = b.harms;
   if (!ofA || !ofB) return b.harms.length - a.harms.length;
   return (
     a.alsoOff.length - b.alsoOff.length ||

@@ -143,7 +143,7 @@ function* measureRows(
   for (const [index, { id, hiddenBy = [] }] of safeguards.entries()) {
     const alone = yield* rowOf(id, []);
     const hiding = hiddenBy.filter((other) =>
-      safeguards.some((one) => one.id === other && one.isOn),
+      safeguards.some((safeguard) => safeguard.id === other && safeguard.isOn),
     );
     const uncovered =
       alone.harms.length === 0 && hiding.length > 0 ? yield* rowOf(id, hiding) : alone;

@@ -67,7 +67,10 @@ export function* measureOutcome(
     (one) => one.kind === 'transfer',
   );
   const isAskedFor = ({ at, host }: (typeof elections)[number]): boolean =>
-    transfers.some((one) => one.host === host && one.at <= at && at <= one.at + TRANSFER_TIME);
+    transfers.some(
+      (transfer) =>
+        transfer.host === host && transfer.at <= at && at <= transfer.at + TRANSFER_TIME,
+    );
   const { requests, refused, timedOut, notSent, staleRead, lostWrite, otherAnomaly } =
     countOutcomes(simulation).wholeRun;
   return {
@@ -77,7 +80,7 @@ export function* measureOutcome(
     lostWrite,
     otherAnomaly,
     elections,
-    newLeaders: elections.slice(1).filter((one) => !isAskedFor(one)).length,
+    newLeaders: elections.slice(1).filter((election) => !isAskedFor(election)).length,
     behind: own.slots.map((slot) => seen.behind[slot] ?? 0),
   };
 }

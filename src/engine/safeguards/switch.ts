@@ -15,7 +15,7 @@ export function safeguardsOfRun(run: Run, scope: SafeguardScope): SafeguardState
 
 function changed(run: Run, changes: Changes): Run {
   const settings = [
-    ...run.settings.filter(({ path }) => changes.every((one) => one.path !== path)),
+    ...run.settings.filter(({ path }) => changes.every((change) => change.path !== path)),
     ...changes.flatMap(({ path, value }) => (value === null ? [] : [{ path, value }])),
   ];
   const bug = changes.find(({ path, value }) => value === null && path.endsWith('.bug'));
@@ -40,7 +40,9 @@ export function safeguardChanges(
   const now = stateIn(run);
   if (!now) return null;
   if (now.isOn === isOn) return [];
-  const isSet = now.toggle.some(({ path }) => run.settings.some((one) => one.path === path));
+  const isSet = now.toggle.some(({ path }) =>
+    run.settings.some((setting) => setting.path === path),
+  );
   const removal = now.toggle.map(({ path }) => ({ path, value: null }));
   const candidates = isSet ? [removal, now.toggle] : [now.toggle];
   return candidates.find((changes) => stateIn(changed(run, changes))?.isOn === isOn) ?? null;

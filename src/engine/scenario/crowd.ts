@@ -91,7 +91,9 @@ function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSetting
   }));
   if (!crowd.turns) return clients;
   const { gap, amounts } = crowd.turns;
-  const payers = clients.filter((one) => one === clients.find(({ site }) => site === one.site));
+  const payers = clients.filter(
+    (client) => client === clients.find(({ site }) => site === client.site),
+  );
   const round = payers.length * gap;
   return clients.map((client) => {
     const turn = payers.indexOf(client);

@@ -60,7 +60,7 @@ export function playedRun(run: Run, resolution: Resolution = AS_LISTED, count = 
   if (!run.interventions.some(({ meant }) => meant)) return run;
   const own = run.interventions
     .slice(0, count)
-    .map((one, i) => withoutMeaning(asPlayed(one, i, resolution)));
+    .map((intervention, i) => withoutMeaning(asPlayed(intervention, i, resolution)));
   return { ...run, interventions: [...own, ...resolution.transfers].sort((a, b) => a.at - b.at) };
 }
 

@@ -97,11 +97,14 @@ export function modeAt(
   service: string,
   now: Micros,
 ): Mode {
-  let [mode, since] = [services[service]!.mode, 0];
+  let mode = services[service]!.mode;
+  let since = 0;
   for (const intervention of [...timeline, ...interventions]) {
     if (intervention.kind !== 'switch' || intervention.service !== service) continue;
-    if (intervention.at >= since && intervention.at <= now)
-      [mode, since] = [intervention.mode, intervention.at];
+    if (intervention.at >= since && intervention.at <= now) {
+      mode = intervention.mode;
+      since = intervention.at;
+    }
   }
   return mode;
 }

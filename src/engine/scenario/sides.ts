@@ -12,7 +12,8 @@ export function componentsOf(scenario: Scenario, cut: ReadonlySet<string>): Map<
   const root = new Map(scenario.sites.map((site) => [site.id, site.id]));
   for (const fibre of scenario.fibres) {
     if (cut.has(fibre.id)) continue;
-    const [a, b] = [root.get(fibre.a), root.get(fibre.b)];
+    const a = root.get(fibre.a);
+    const b = root.get(fibre.b);
     if (a === b || a === undefined || b === undefined) continue;
     for (const [site, of] of root) if (of === b) root.set(site, a);
   }

@@ -44,9 +44,9 @@ export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
 
 function withoutStrategies(scenario: Scenario): Scenario {
   const { strategies, invariants, system: _, ...rest } = scenario;
-  const remaining = invariants?.map((each) => ({
-    ...each,
-    guaranteedIn: each.guaranteedIn.filter(
+  const remaining = invariants?.map((invariant) => ({
+    ...invariant,
+    guaranteedIn: invariant.guaranteedIn.filter(
       (guarantor) => !Object.hasOwn(strategies ?? {}, guarantor),
     ),
   }));

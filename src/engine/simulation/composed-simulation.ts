@@ -139,10 +139,8 @@ export class ComposedSimulation implements Simulation {
     return { ...this.kernel.intake, rate, waiting, retrying, skipped };
   }
   get requests(): Simulation['requests'] {
-    const [{ history, log, waitingRoom, firstTries }, measurer] = [
-      this.clients,
-      this.requireMeasurer(),
-    ];
+    const { history, log, waitingRoom, firstTries } = this.clients;
+    const measurer = this.requireMeasurer();
     const queued = waitingRoom.tickets.filter((ticket) => typeof ticket !== 'number');
     return { history, log, queued, firstTries, measurer, lostWrites: measurer.lostWrites };
   }
@@ -207,7 +205,8 @@ export class ComposedSimulation implements Simulation {
   }
 
   measures(part?: KeySubset): Measures {
-    const [measurer, { partly }] = [this.requireMeasurer(), this.parts];
+    const measurer = this.requireMeasurer();
+    const { partly } = this.parts;
     return part && partly ? partly.measuresIn(this, measurer, part) : measurer.measures(this.now);
   }
 
@@ -308,7 +307,9 @@ export class ComposedSimulation implements Simulation {
     const { scenario, parts } = this;
     const service = resolveServiceInMode(id, scenario.services[id]!, this.mode(id), parts.rules);
     const record = protocolNamed(parts, service.protocol);
-    const own = this.replicas.filter((one) => Object.keys(scenario.services)[one.service] === id);
+    const own = this.replicas.filter(
+      (replica) => Object.keys(scenario.services)[replica.service] === id,
+    );
     const inForce = parts.policies?.inForce(record, own) ?? record;
     return { record: inForce, ground: protocolSetup(service, scenario) };
   }
@@ -391,6 +392,6 @@ export class ComposedSimulation implements Simulation {
     return this.observer(Measurer);
   }
   observer<T extends RunObserver>(kind: abstract new (...given: never[]) => T): T | undefined {
-    return this.kernel.observers.find((each): each is T => each instanceof kind);
+    return this.kernel.observers.find((observer): observer is T => observer instanceof kind);
   }
 }

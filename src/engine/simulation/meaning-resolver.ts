@@ -144,12 +144,13 @@ export class MeaningResolver {
     { scenario, kernel }: ResolverPort,
   ): Micros | undefined {
     const sentAt = this.timings[this.listed.findIndex(({ at }) => at === paidAt)]?.at ?? paidAt;
-    const watch = kernel.observers.find((one) => one instanceof PaymentWatch)!.clone();
+    const watch = kernel.observers.find((observer) => observer instanceof PaymentWatch)!.clone();
     const ahead = kernel.clone([watch]);
     const { history } = ahead.clients as SimulatedClients;
     watch.attach(ahead.replicas, history);
     const payment = history.manualOperations.findLast(
-      (one) => one.invokedAt === sentAt && scenario.clients[one.client]!.id === client,
+      (operation) =>
+        operation.invokedAt === sentAt && scenario.clients[operation.client]!.id === client,
     );
     if (!payment) return undefined;
     for (;;) {
@@ -171,11 +172,11 @@ export class MeaningResolver {
     const leader = leaderIn(kernel);
     // Only the built-in Raft, which has `wanted` voters, can hand over.
     const canLead = kernel.replicas.some(
-      (one) =>
-        scenario.hosts[one.host]!.id === host &&
-        one.up &&
-        !one.paused &&
-        one.protocol.wanted !== undefined,
+      (replica) =>
+        scenario.hosts[replica.host]!.id === host &&
+        replica.up &&
+        !replica.paused &&
+        replica.protocol.wanted !== undefined,
     );
     if (leader === null || leader === host || !canLead || isUnused(ledBy, scenario)) return;
     // In the run in which the fault was made, its leader may have been elected at the last moment.
@@ -211,7 +212,8 @@ export class MeaningResolver {
       this.resolution = { ...this.resolution, hits: [...this.resolution.hits, hit] };
     }
     this.timings = [...this.timings, timing];
-    [this.hasLeader, this.timing] = [false, undefined];
+    this.hasLeader = false;
+    this.timing = undefined;
     port.schedule({ ...withoutMeaning(next), ...played });
   }
 }
@@ -234,5 +236,7 @@ function otherLeader(
 
 function elects(service: string, { scenario, kernel }: ResolverPort): boolean {
   const index = Object.keys(scenario.services).indexOf(service);
-  return kernel.replicas.some((one) => one.service === index && one.protocol.agreesBy === 'log');
+  return kernel.replicas.some(
+    (replica) => replica.service === index && replica.protocol.agreesBy === 'log',
+  );
 }

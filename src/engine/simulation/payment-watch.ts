@@ -114,7 +114,7 @@ export class PaymentWatch implements Observer {
   }
 
   switched(_now: Micros, service: number, protocol: ProtocolInfo | null): void {
-    if (protocol) this.payments = this.payments.filter((one) => one.service !== service);
+    if (protocol) this.payments = this.payments.filter((payment) => payment.service !== service);
   }
 }
 

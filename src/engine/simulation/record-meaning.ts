@@ -47,7 +47,7 @@ export function withMeaning(
 }
 
 const played = ({ run, resolution }: Simulation): Intervention[] =>
-  run.interventions.map((one, index) => asPlayed(one, index, resolution));
+  run.interventions.map((intervention, index) => asPlayed(intervention, index, resolution));
 
 function faultFollowed(simulation: Simulation, repair: Intervention): Meaning {
   if (repair.kind !== 'restart' && repair.kind !== 'resume') return {};

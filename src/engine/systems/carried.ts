@@ -126,7 +126,8 @@ export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemRepor
   let problem = baseProblem(scenario);
   if (problem) return { carried: undefined, problem, omitted: [] };
   let rest = known ? restOf(known) : name;
-  const [reduced, omitted] = [new Set<string>(), new Set<string>()];
+  const reduced = new Set<string>();
+  const omitted = new Set<string>();
   const resolver = new SetupResolver();
   for (let round = 0; isFields(rest) && round < ROUNDS; round++) {
     const { system, problems } = judgeSystem(fileOf(scenario, rest), !known, resolver);

@@ -191,10 +191,10 @@ class DemoPlanner {
     if (client === undefined) return true;
     const { manualOperations, scenario } = this.simulation;
     return !manualOperations.some(
-      (one) =>
-        one.outcome === null &&
-        one.invokedAt <= notBefore &&
-        scenario.clients[one.client]?.id === client,
+      (operation) =>
+        operation.outcome === null &&
+        operation.invokedAt <= notBefore &&
+        scenario.clients[operation.client]?.id === client,
     );
   }
 
@@ -214,7 +214,8 @@ class DemoPlanner {
     } else {
       const { simulation } = this;
       const interventions = action.kind === 'repair' ? repairInterventions(simulation) : [action];
-      for (const one of interventions) simulation.intervene({ ...one, at: this.now + 1 });
+      for (const intervention of interventions)
+        simulation.intervene({ ...intervention, at: this.now + 1 });
     }
   }
 }

@@ -39,7 +39,9 @@ function faultOf({ steps }: Demo, scenario: Scenario): FreeRun['fault'] {
   const [first] = faults.toSorted((a, b) => a.at - b.at);
   if (first) {
     const { at, id: _, by: _by, off: _off, ...untimed } = first;
-    const fibres = faults.flatMap((one) => (one.kind === 'cut' && one.at === at ? one.fibres : []));
+    const fibres = faults.flatMap((fault) =>
+      fault.kind === 'cut' && fault.at === at ? fault.fibres : [],
+    );
     return first.kind === 'cut' ? { kind: 'cut', fibres } : untimed;
   }
   const [cut] = scenario.cuts;

@@ -50,7 +50,7 @@ export function replayedWith(
   const changed = (changes: readonly Setting[]): Run => ({
     ...run,
     settings: [
-      ...run.settings.filter(({ path }) => changes.every((one) => one.path !== path)),
+      ...run.settings.filter(({ path }) => changes.every((change) => change.path !== path)),
       ...changes,
     ],
   });

@@ -18,7 +18,7 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
   }
   const isKept = ({ service, site }: Scenario['clients'][number]): boolean =>
     matches(only?.service, service) && matches(only?.site, site);
-  const gone = new Set(scenario.clients.filter((one) => !isKept(one)).map(({ id }) => id));
+  const gone = new Set(scenario.clients.filter((client) => !isKept(client)).map(({ id }) => id));
   return {
     ...scenario,
     services: Object.fromEntries(

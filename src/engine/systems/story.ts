@@ -138,9 +138,9 @@ export const predict = (demo: string, ...options: Condition[][]): Prediction => 
 /** The options are worded by the texts `demo.DEMO.prediction.1` and so on. */
 export const askBefore = (demo: string, ...options: Condition[][]): Required<Prediction> => ({
   demo,
-  options: predict(demo, ...options).options.map((one) => ({
-    ...one,
-    caption: `demo.${demo}.${one.caption}`,
+  options: predict(demo, ...options).options.map((option) => ({
+    ...option,
+    caption: `demo.${demo}.${option.caption}`,
   })),
 });
 

@@ -9,7 +9,7 @@ export function* trackProblems(track: TrackSettings, { sites, clients }: Scenari
   const writers = clients.filter(({ workload }) => workload?.writesTime);
   const rider = writers.find(({ id }) => id === track.client);
   const readers = clients.filter(
-    (one) => one !== rider && (!rider || one.service === rider.service),
+    (client) => client !== rider && (!rider || client.service === rider.service),
   );
   if (clients.some(({ id }) => id === track.client) && !rider)
     yield fieldConflict(

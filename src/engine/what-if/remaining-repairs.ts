@@ -17,7 +17,9 @@ export function remainingRepairs({
   run: { interventions },
   resolution,
 }: Simulation): Untimed<Intervention>[] {
-  const named = interventions.filter((one) => !isOfLeader(one) && one.meant?.follows === undefined);
+  const named = interventions.filter(
+    (intervention) => !isOfLeader(intervention) && intervention.meant?.follows === undefined,
+  );
   const ofNamed = spansOf(scenario, named).flatMap(
     ({ kind, target, until }): Untimed<Intervention> | [] => {
       const [id = '', to = ''] = target.split(' ');
@@ -32,7 +34,7 @@ export function remainingRepairs({
     },
   );
   const ofLeaders = interventions
-    .map((one, index) => asPlayed(one, index, resolution))
+    .map((intervention, index) => asPlayed(intervention, index, resolution))
     .filter(isOfLeader)
     .flatMap((fault, follows): Untimed<Intervention> | [] =>
       (fault.kind === 'crash' || fault.kind === 'pause') &&

@@ -99,10 +99,13 @@ export class WaitingRoom<T> {
   }
 
   private oldest(isReady: (client: ClientId, ticket: T) => boolean): ClientId {
-    let [found, least] = [-1, Infinity];
+    let found = -1;
+    let least = Infinity;
     this.queuesByClient.forEach(({ front }, client) => {
-      if (front && front.number < least && isReady(client, front.ticket))
-        [found, least] = [client, front.number];
+      if (front && front.number < least && isReady(client, front.ticket)) {
+        found = client;
+        least = front.number;
+      }
     });
     return found;
   }

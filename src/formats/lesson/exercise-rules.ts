@@ -43,9 +43,12 @@ export function conductIn(
   const given = new Set(set.interventions.map(canonicalJson));
   const own = run.interventions.filter((intervention) => !given.has(canonicalJson(intervention)));
   const scripted = run.interventions.map(canonicalJson).filter((one) => given.has(one));
-  const [was, is] = [valuesOf(set.settings), valuesOf(run.settings)];
+  const was = valuesOf(set.settings);
+  const is = valuesOf(run.settings);
   const isChoice = (path: string): boolean =>
-    settings.some((one) => one.path === path && one.values.some((value) => value === is.get(path)));
+    settings.some(
+      (setting) => setting.path === path && setting.values.some((value) => value === is.get(path)),
+    );
   const isAllowed =
     isAlike(set.scenario, run.scenario) &&
     set.seed === run.seed &&

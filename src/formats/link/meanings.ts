@@ -63,7 +63,8 @@ function unpack(
     case 2:
       return { ledBy: { service: reader.idOf(services), host: reader.idOf(hosts) } };
     case 3: {
-      const [client, paidAt] = [reader.idOf(clients), at - reader.next()];
+      const client = reader.idOf(clients);
+      const paidAt = at - reader.next();
       const name = LINK_STOPS[reader.next()];
       return name ? { stop: { client, paidAt, name } } : null;
     }

@@ -93,7 +93,8 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   const scenario = valid.ok ? scenarioOf(run) : valid;
   if (!scenario.ok) return scenario;
   const names = withAllMachines(scenario.value, run);
-  const [interventions, meanings] = [packInterventions(own, names), packMeanings(own, names)];
+  const interventions = packInterventions(own, names);
+  const meanings = packMeanings(own, names);
   const [first] = run.settings;
   const isHedged = first?.path === HEDGED_REQUESTS && first.value === true;
   const settings = run.settings.slice(isHedged ? 1 : 0);

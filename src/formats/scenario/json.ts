@@ -73,7 +73,8 @@ const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORE
  */
 function plain(text: string): { readonly text: string; readonly tooDeepOffset: number | null } {
   const parts: string[] = [];
-  let [done, depth] = [0, 0];
+  let done = 0;
+  let depth = 0;
   for (const { 1: opens, 2: closes, 3: ignored, index: at } of text.matchAll(MARK)) {
     if (opens && ++depth > LIMITS.depth) return { text, tooDeepOffset: at };
     if (closes) depth--;
@@ -86,7 +87,8 @@ function plain(text: string): { readonly text: string; readonly tooDeepOffset: n
 
 /** Offset of the field at this path, or of its nearest existing ancestor. */
 function offsetOf(root: Node, path: string): number {
-  let [node, offset] = [root, root.offset];
+  let node = root;
+  let offset = root.offset;
   const steps = path.split('.');
   for (const [at, first] of steps.entries()) {
     const names = (node.children ?? []).map(({ type, children }, index) =>

@@ -8,7 +8,7 @@ export function migratedJson(json: ParsedJson, migrate: Migration): ParsedJson {
   const value = migrate(json.value, (renaming) => renamings.push(renaming));
   const lineOf = (path: string): number => {
     // A field is reported before those inside it, so the last that matches is the nearest.
-    const found = renamings.findLast((one) => `${path}.`.startsWith(`${one.path}.`));
+    const found = renamings.findLast((renaming) => `${path}.`.startsWith(`${renaming.path}.`));
     return json.lineOf(found ? found.writtenPath + path.slice(found.path.length) : path);
   };
   return { ...json, value, lineOf };

@@ -103,9 +103,9 @@ function carriedProblems(run: Run, path: string): readonly Problem[] {
   const { system } = scenario;
   if (typeof system === 'object') {
     const { problems } = judgeSystem(fileOf(scenario, system));
-    return problems.map((one) => ({
-      ...one,
-      path: [path, one.path.replace(/^scenario\./, '')].filter(Boolean).join('.'),
+    return problems.map((problem) => ({
+      ...problem,
+      path: [path, problem.path.replace(/^scenario\./, '')].filter(Boolean).join('.'),
     }));
   }
   if (builtInSystem(system)) return [];

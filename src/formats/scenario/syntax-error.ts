@@ -52,7 +52,8 @@ export function firstSyntaxError(
   scanner.scan();
   const begins = scanner.getTokenOffset();
   if (!/[{["]/.test(text.charAt(begins))) return syntaxErrorAt(text, begins, 'beginning');
-  const [before, behind] = [text.slice(0, offset).slice(-AROUND), text.slice(offset)];
+  const before = text.slice(0, offset).slice(-AROUND);
+  const behind = text.slice(offset);
   if (code === 'CommaExpected' && /^[}\]]/.test(behind))
     return syntaxErrorAt(text, offset, 'closing');
   const isLast = text.slice(offset + length).trim() === '';

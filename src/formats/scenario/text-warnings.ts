@@ -18,7 +18,10 @@ const idsOf = (all: readonly { readonly id?: string }[] = []): string[] =>
 
 /** Builds the text keys `prefix.ID` and `prefix.ID.suffix` for each id and suffix. */
 const keysOf = (prefix: string, ids: readonly string[], ...suffixes: string[]): string[] =>
-  ids.flatMap((id) => [`${prefix}.${id}`, ...suffixes.map((one) => `${prefix}.${id}.${one}`)]);
+  ids.flatMap((id) => [
+    `${prefix}.${id}`,
+    ...suffixes.map((suffixe) => `${prefix}.${id}.${suffixe}`),
+  ]);
 
 /** Returns each id plus its generic form with `#` for the trailing number: `fan-1` and `fan-#`. */
 const numbered = (ids: readonly string[]): string[] =>
@@ -146,7 +149,8 @@ export function textWarnings({ scenario }: Run, json: ParsedJson): readonly Scen
   const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
   if (!record) return [];
   const used = new Set([...keysOfScenario(record), ...keysOfRecord(record)]);
-  const [money, missing] = [new Set(moneyKeys(record)), missingParts(record)];
+  const money = new Set(moneyKeys(record));
+  const missing = missingParts(record);
   return Object.entries(record.text ?? {}).flatMap(([language, sentences]) =>
     Object.entries(sentences).flatMap(([key, sentence]) => {
       const path = `text.${language}.${key}`;

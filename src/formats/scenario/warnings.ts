@@ -116,7 +116,8 @@ function tooFast(scenario: Scenario): ScenarioWarning[] {
   const { sites, fibres, paths = [], crossRegionDelay = 0 } = scenario;
   const siteOf = new Map(sites.map((site) => [site.id, site]));
   const warn = (a: string, b: string, path: string, latencies: Latencies): ScenarioWarning[] => {
-    const [from, to] = [siteOf.get(a)!, siteOf.get(b)!];
+    const from = siteOf.get(a)!;
+    const to = siteOf.get(b)!;
     const km = greatCircleKm(from, to);
     const extra = from.region === to.region ? 0 : crossRegionDelay;
     const least = Math.round(km * MICROS_PER_KM);
@@ -277,7 +278,8 @@ function minLatencies({ sites, fibres, paths = [] }: Scenario): MinLatency {
   const indexOf = new Map(sites.map(({ id }, index) => [id, index]));
   const least = sites.map((_, a) => sites.map((_, b) => (a === b ? 0 : Infinity)));
   const offer = (from: string, to: string, latencies: Latencies): void => {
-    const [a, b] = [indexOf.get(from)!, indexOf.get(to)!];
+    const a = indexOf.get(from)!;
+    const b = indexOf.get(to)!;
     const given = latencies.flatMap(([, latency]) => (latency ? delayRangeOf(latency).least : []));
     least[a]![b] = Math.min(least[a]![b]!, ...given);
   };
@@ -307,7 +309,8 @@ const exchanged = (site: Site): Site =>
 /** Great-circle distance (haversine formula). */
 export function greatCircleKm(a: Pick<Site, 'lon' | 'lat'>, b: Pick<Site, 'lon' | 'lat'>): number {
   const radians = (degrees: number): number => (degrees * Math.PI) / 180;
-  const [north, east] = [radians(b.lat - a.lat), radians(b.lon - a.lon)];
+  const north = radians(b.lat - a.lat);
+  const east = radians(b.lon - a.lon);
   const level = Math.cos(radians(a.lat)) * Math.cos(radians(b.lat));
   const half = Math.sin(north / 2) ** 2 + level * Math.sin(east / 2) ** 2;
   return 2 * EARTH_KM * Math.asin(Math.sqrt(Math.min(1, half)));

@@ -34,7 +34,7 @@ export function BranchName(props: BranchNameProps) {
   if (given) return given;
   if (run === onScreen) return text.ownInterventions;
   return catalogues ? (
-    <NameByInterventions {...{ catalogues, run, onScreen }} />
+    <NameByInterventions catalogues={catalogues} run={run} onScreen={onScreen} />
   ) : (
     text.otherInterventions
   );

@@ -174,7 +174,8 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
   const words = useMessages();
   const run = useSpokenRunName();
   const { client, balance, displayValue } = useDisplayedPhone(phone);
-  const [answer, loss] = [useTicket(phone), useLoss(phone)];
+  const answer = useTicket(phone);
+  const loss = useLoss(phone);
   const ticket = loss ?? answer;
   const judged = usePhoneAnswer(phone);
   const name = personName(words, client);

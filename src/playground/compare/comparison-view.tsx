@@ -66,7 +66,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
       data-arriving={hasArrived ? undefined : ''}
     >
       <ComparisonHeader text={text} differences={differ}>
-        <SystemTabs {...{ text, apps, visibleIndex, onSelect }} />
+        <SystemTabs text={text} apps={apps} visibleIndex={visibleIndex} onSelect={onSelect} />
       </ComparisonHeader>
       <div
         className="lanes-track"
@@ -87,7 +87,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
               onTab={setTab}
               branchName={
                 differ.interventions && runs[i] ? (
-                  <BranchName {...{ text, branches }} run={runs[i]} onScreen={run} />
+                  <BranchName text={text} branches={branches} run={runs[i]} onScreen={run} />
                 ) : null
               }
             />

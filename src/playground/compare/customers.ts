@@ -88,7 +88,11 @@ export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
     return { kind: 'overwrote', balance };
   if (lost.length > 0) {
     const others = summary.operations.filter(
-      (one) => !one.byHand && one.invokedAt >= since && losses.has(one.id) && isPayment(one),
+      (operation) =>
+        !operation.byHand &&
+        operation.invokedAt >= since &&
+        losses.has(operation.id) &&
+        isPayment(operation),
     );
     return { kind: 'lost', clients: clientsOf(lost), amount: sumOf(lost), byOthers: sumOf(others) };
   }

@@ -16,8 +16,8 @@ export function SystemTabs({ apps, ...tabProps }: TabProps & { readonly apps: re
   const shell = useShell();
   return (
     <div className="lanes-turns only-phone">
-      {apps.map((each, index) => (
-        <Shell key={index} value={{ ...shell, app: each, mainApp: shell.app }}>
+      {apps.map((app, index) => (
+        <Shell key={index} value={{ ...shell, app, mainApp: shell.app }}>
           <SystemTab {...tabProps} index={index} columnCount={apps.length} />
         </Shell>
       ))}

@@ -173,7 +173,7 @@ export function NameField({
   }[entity.kind];
   const path = namePath(draft, entity);
   const stray = useEditing(({ invalidNames }) =>
-    invalidNames.find((each) => isSameEntity(each.entity, entity)),
+    invalidNames.find((name) => isSameEntity(name.entity, entity)),
   );
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {

@@ -30,8 +30,10 @@ export function frameAround(places: readonly Place[]): GeoBounds {
   const lons = places.map(({ lon }) => lon);
   const lats = places.map(({ lat }) => lat);
   if (places.length === 0) return frameAround(mumbai.sites);
-  const [west, east] = [Math.min(...lons), Math.max(...lons)];
-  const [south, north] = [Math.min(...lats), Math.max(...lats)];
+  const west = Math.min(...lons);
+  const east = Math.max(...lons);
+  const south = Math.min(...lats);
+  const north = Math.max(...lats);
   const middle = (south + north) / 2;
   const lon = Math.max(LEAST, ((east - west) / 2) * (1 + PADDING));
   const lat = Math.max(LEAST, ((north - south) / 2) * (1 + PADDING));

@@ -125,7 +125,8 @@ export function SiteMap() {
         <rect className="edit-ground" {...MAP} onClick={addPlace} />
         <path className="edit-land" d={land} />
         {draft.fibres.map(({ id, a, b }, i) => {
-          const [from, to] = [points.get(a), points.get(b)];
+          const from = points.get(a);
+          const to = points.get(b);
           if (!from || !to) return null;
           return (
             <line

@@ -36,7 +36,8 @@ export function ClientInterventionFields({
   readonly path: string;
   readonly intervention: Extract<Intervention, { client: string }>;
 }) {
-  const [people, places] = [useOptions(personName), useOptions()];
+  const people = useOptions(personName);
+  const places = useOptions();
   const { editor, draft, text } = useEditor();
   const client = draft.clients.find(({ id }) => id === intervention.client);
   const service = client && draft.services[client.service];

@@ -261,7 +261,7 @@ function freePair(
   const [a, b] = pairs.at(-1) ?? [];
   if (a !== undefined && b !== undefined && !taken.has(`${b} ${a}`)) return [b, a];
   for (const from of hosts) {
-    const to = hosts.find((each) => each !== from && !taken.has(`${from} ${each}`));
+    const to = hosts.find((host) => host !== from && !taken.has(`${from} ${host}`));
     if (to !== undefined) return [from, to];
   }
   return null;

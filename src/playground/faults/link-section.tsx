@@ -133,8 +133,8 @@ function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
           </tr>
         </thead>
         <tbody>
-          {scenario.fibres.map((each) => {
-            const { id, a, b } = each;
+          {scenario.fibres.map((fibre) => {
+            const { id, a, b } = fibre;
             const isCut = summary.cutPositions[id] !== undefined;
             const fault = summary.faults.fibres[id];
             const stormy = fault != null && fault.stormUntil !== null;
@@ -157,8 +157,8 @@ function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
                   {isCut ? <b>{text.cable.isCut}</b> : text.cable.whole}
                   {stormy && <small>{text.cable.inStorm}</small>}
                 </td>
-                <td className="right">{duration(crossingNow(each, fault))}</td>
-                <td className="right">{share(losingNow(each, fault))}</td>
+                <td className="right">{duration(crossingNow(fibre, fault))}</td>
+                <td className="right">{share(losingNow(fibre, fault))}</td>
                 <td className="right">
                   <ToggleButton
                     aria-label={

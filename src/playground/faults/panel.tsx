@@ -104,6 +104,8 @@ function StepThroughPayment() {
   const { client, name = '' } = phones[index] ?? {};
   return (
     client !== undefined &&
-    !isStepping && <PayStepByStep className="button quiet" {...{ client, name, index }} />
+    !isStepping && (
+      <PayStepByStep className="button quiet" client={client} name={name} index={index} />
+    )
   );
 }

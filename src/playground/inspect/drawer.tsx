@@ -24,7 +24,7 @@ export function InspectDrawer() {
   const [first] = useState({ view: offer.view, isSeeWhy: store.getState().panel === 'why' });
   // The first view opens with the drawer, so that the worker computes it while the page is laid out.
   const firstView = usePanelChunk(first.view.load);
-  return text && firstView && <Drawer {...{ text, offer }} isSeeWhy={first.isSeeWhy} />;
+  return text && firstView && <Drawer text={text} offer={offer} isSeeWhy={first.isSeeWhy} />;
 }
 
 interface DrawerProps extends ViewProps {
@@ -43,7 +43,8 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
   const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');
   useBack();
   // At a high zoom the drawer is part of the page, below the fold.
-  const [drawer, isInPage] = [useRef<HTMLDialogElement>(null), useBreakpoint('tiny')];
+  const drawer = useRef<HTMLDialogElement>(null);
+  const isInPage = useBreakpoint('tiny');
   useEffect(() => {
     if (isInPage) drawer.current?.scrollIntoView({ block: 'start' });
   }, [drawer, isInPage]);

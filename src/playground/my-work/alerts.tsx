@@ -51,7 +51,7 @@ export function WorkAlerts() {
   }
   if (!alerts[0]) return null;
   const alike = alerts.filter(({ kind }) => kind === alerts[0]!.kind);
-  return <AlertBanner {...{ text, nameOf }} alerts={alike} />;
+  return <AlertBanner text={text} nameOf={nameOf} alerts={alike} />;
 }
 
 /** One banner for all the alerts of one kind. */
@@ -64,7 +64,7 @@ function AlertBanner(props: {
   const { work } = useShell().app;
   const { kind, item: last } = alerts.at(-1)!;
   const close = (): void =>
-    work.status.setState((now) => ({ alerts: now.alerts.filter((one) => one.kind !== kind) }));
+    work.status.setState((now) => ({ alerts: now.alerts.filter((alert) => alert.kind !== kind) }));
   const forEach = (label: string, act: (item: WorkItem) => void) => ({
     label,
     run: (): void => {

@@ -38,7 +38,8 @@ export interface Restored {
 function merge(work: Stores['work'], items: readonly WorkItem[]): number {
   const keyOf = ({ savedAt, text }: WorkItem) => `${savedAt} ${text}`;
   const listed = work.list();
-  const [known, ids] = [new Set(listed.map(keyOf)), new Set(listed.map(({ id }) => id))];
+  const known = new Set(listed.map(keyOf));
+  const ids = new Set(listed.map(({ id }) => id));
   const added = items.filter((item) => !known.has(keyOf(item)));
   for (const item of added) {
     work.restore(ids.has(item.id) ? { ...item, id: newId(), isCopy: true } : item);

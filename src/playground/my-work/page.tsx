@@ -65,7 +65,8 @@ export function MyWork() {
         {listed.map((item) => (
           <WorkRow
             key={item.id}
-            {...{ text, item }}
+            text={text}
+            item={item}
             name={nameOf(item)}
             isCurrent={item.kind === 'run' && item.text === ownText}
             form={formOf(forms ?? [], item.kind)}

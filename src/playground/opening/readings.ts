@@ -18,7 +18,9 @@ export function openingReadings(
   const { operations, groups, lostWrites } = summary;
   const clientOf = (operation?: OperationRecord) => operation && scenario.clients[operation.client];
   const latest = (client: string, kind: 'read' | 'update') =>
-    operations.findLast((one) => clientOf(one)?.id === client && one.op.f === kind);
+    operations.findLast(
+      (operation) => clientOf(operation)?.id === client && operation.op.f === kind,
+    );
   const payment = latest('asha', 'update');
   const lostWrite = operations.find(({ id }) => id === lostWrites[0]?.version);
   const isWhole = groups.length < 2;

@@ -87,7 +87,11 @@ function Share({ text }: { readonly text: ShareMessages }) {
             <p className="second">{text.leftOut({ branchCount: omittedBranchCount })}</p>
           )}
           <ShareEmbed
-            {...{ text, fragment, title, lesson, isComparing }}
+            text={text}
+            fragment={fragment}
+            title={title}
+            lesson={lesson}
+            isComparing={isComparing}
             // A figure belongs to its page, whose language is the author's.
             figureFragment={
               actions.link({ ...chosen, language: true, includesBranches: false }).fragment

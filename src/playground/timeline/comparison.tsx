@@ -66,10 +66,8 @@ function ComparisonResult({
 }) {
   const { comparison } = useTimelineText().text;
   const sorts = sorted(found.operations);
-  const [countInThisBranch, countInOtherBranch] = [
-    found.inCurrentRun.violationCount,
-    found.inOtherRun.violationCount,
-  ];
+  const countInThisBranch = found.inCurrentRun.violationCount;
+  const countInOtherBranch = found.inOtherRun.violationCount;
   const apart = divergedIn(found);
   return (
     <div ref={scrollIntoView}>

@@ -16,7 +16,8 @@ const recordOf = ({ inCurrentRun, inOtherRun }: OperationDifference) =>
   (inCurrentRun ?? inOtherRun)!;
 
 function isSameRequest(a: OperationDifference, b: OperationDifference): boolean {
-  const [operation, other] = [recordOf(a), recordOf(b)];
+  const operation = recordOf(a);
+  const other = recordOf(b);
   return (
     operation.client === other.client &&
     operation.service === other.service &&
@@ -30,20 +31,20 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
   const left = operations.filter(({ inCurrentRun }) => inCurrentRun === null);
-  const pairs = operations.flatMap((one): readonly OperationDifference[] => {
-    if (one.inCurrentRun === null) return [];
-    if (one.inOtherRun !== null) return [one];
+  const pairs = operations.flatMap((operation): readonly OperationDifference[] => {
+    if (operation.inCurrentRun === null) return [];
+    if (operation.inOtherRun !== null) return [operation];
     const distance = (other: OperationDifference): number =>
-      Math.abs(recordOf(other).invokedAt - recordOf(one).invokedAt);
+      Math.abs(recordOf(other).invokedAt - recordOf(operation).invokedAt);
     const [nearest] = left
-      .filter((other) => isSameRequest(one, other))
+      .filter((other) => isSameRequest(operation, other))
       .toSorted((a, b) => distance(a) - distance(b));
-    if (!nearest) return [one];
+    if (!nearest) return [operation];
     left.splice(left.indexOf(nearest), 1);
-    const outcomes = [one.outcomes[0], nearest.outcomes[1]] as const;
+    const outcomes = [operation.outcomes[0], nearest.outcomes[1]] as const;
     return outcomes[0] === outcomes[1]
       ? []
-      : [{ inCurrentRun: one.inCurrentRun, inOtherRun: nearest.inOtherRun, outcomes }];
+      : [{ inCurrentRun: operation.inCurrentRun, inOtherRun: nearest.inOtherRun, outcomes }];
   });
   return [...pairs, ...left].toSorted((a, b) => recordOf(a).invokedAt - recordOf(b).invokedAt);
 }

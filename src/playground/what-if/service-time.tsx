@@ -49,7 +49,7 @@ function ServiceTimeChoice({ text }: { readonly text: CrowdText }) {
       return [id, micros] as const;
     }),
   );
-  const works = SERVICE_TIMES.some((each) => each === now)
+  const works = SERVICE_TIMES.some((time) => time === now)
     ? SERVICE_TIMES
     : [...SERVICE_TIMES, now];
   return (

@@ -62,10 +62,8 @@ function rowsOf(
   { ours, shipped, originals }: DefaultsComparison,
 ): readonly DefaultsRow[] {
   const { describeDefaults } = PROTOCOL_UI[ours.model.protocol]!;
-  const [here, there] = [
-    describeDefaults(inspectorText, ours, 'ours'),
-    describeDefaults(inspectorText, shipped, 'shipped'),
-  ];
+  const here = describeDefaults(inspectorText, ours, 'ours');
+  const there = describeDefaults(inspectorText, shipped, 'shipped');
   return originals
     .map((original) => ({
       original,

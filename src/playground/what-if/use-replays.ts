@@ -37,7 +37,9 @@ export function useReplays<Name extends keyof ReplayTasks>(
   const [shown, setShown] = useState<Replays<RowOf<Name>> & { request?: string }>(NOT_STARTED);
   useEffect(() => {
     let known: Replays<RowOf<Name>> = NOT_STARTED;
-    let [isBusy, isCancelled, measuredAt] = [false, false, -1];
+    let isBusy = false;
+    let isCancelled = false;
+    let measuredAt = -1;
     let mayRetry = true;
     let rest: ReturnType<typeof setTimeout> | undefined;
     const show = (change: Partial<typeof known>): void => {
@@ -56,7 +58,8 @@ export function useReplays<Name extends keyof ReplayTasks>(
       const until = summary.time;
       if (isBusy || isCancelled || seekStatus !== null || rewinding || until === measuredAt) return;
       if (measuredAt >= 0 && (until < measuredAt || until > measuredAt + JUMP)) show(NOT_STARTED);
-      [isBusy, measuredAt] = [true, until];
+      isBusy = true;
+      measuredAt = until;
       // While following, the rows change together, so that they are always about the same requests.
       const rows: RowOf<Name>[] = [];
       runner.start(name, [{ ...JSON.parse(request), until }], {
@@ -73,7 +76,9 @@ export function useReplays<Name extends keyof ReplayTasks>(
         onError() {
           if (!mayRetry) return show({ rows: [], hasFailed: true });
           // The run may have moved to another worker, and its old one been closed.
-          [mayRetry, isBusy, measuredAt] = [false, true, -1];
+          mayRetry = false;
+          isBusy = true;
+          measuredAt = -1;
           measureAfter(0);
         },
       });

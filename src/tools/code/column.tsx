@@ -48,10 +48,10 @@ function useRemarks(): readonly Remark[] {
       return [
         { severity: 'error', line: problem.line, message: protocolProblemText(problems, problem) },
       ];
-    return warnings.map((one) => ({
+    return warnings.map((warning) => ({
       severity: 'warning',
-      line: one.line,
-      message: protocolWarningText(problems, one),
+      line: warning.line,
+      message: protocolWarningText(problems, warning),
     }));
   }, [problems, problem, warnings]);
 }

@@ -5,8 +5,8 @@ import type { CodeMessages } from './text/en.ts';
 
 export const PAPER = 'https://raft.github.io/raft.pdf';
 
-export const BASICS = CHALLENGES.filter((one) => !('section' in one));
-export const STAGES = CHALLENGES.filter((one) => 'section' in one);
+export const BASICS = CHALLENGES.filter((challenge) => !('section' in challenge));
+export const STAGES = CHALLENGES.filter((challenge) => 'section' in challenge);
 
 export const stageOf = (challenge: ChallengeId | null) => STAGES.find(({ id }) => id === challenge);
 

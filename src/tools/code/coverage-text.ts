@@ -30,7 +30,7 @@ export function coverageSentences(
   const propertyNames =
     properties.length === RAFT_PROPERTIES.length
       ? test.allProperties
-      : properties.map((one) => PROPERTY_NAMES[one]).join(', ');
+      : properties.map((property) => PROPERTY_NAMES[property]).join(', ');
   const linearizable = excusedRuns > 0 ? test.othersLinearizable : test.checkedLinearizable;
   return [
     test.covered({ fixedCount: total - runs, runCount: runs }),

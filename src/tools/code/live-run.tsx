@@ -29,7 +29,8 @@ export function LiveRun({ text }: TextProps) {
   const mode = useApp(currentMode);
   const othersPay = useApp(hasOtherPayers);
   const running = useMemo(() => protocolSourcesIn(run).map(withPlainNewlines), [run]);
-  const [isElectionOnly, hasOwnLogs] = [!hasClients(challenge), stepId !== null];
+  const isElectionOnly = !hasClients(challenge);
+  const hasOwnLogs = stepId !== null;
   useEffect(() => {
     screen.setState({ isElectionOnly, hasOwnLogs });
     return () => screen.setState({ isElectionOnly: false, hasOwnLogs: false });

@@ -13,7 +13,7 @@ export interface Draft {
 
 const TITLE_MAX = 60;
 
-export const challengeOf = (id: unknown) => CHALLENGES.find((one) => one.id === id);
+export const challengeOf = (id: unknown) => CHALLENGES.find((challenge) => challenge.id === id);
 
 /** The editor keeps only `\n`, and its text must equal the draft's. */
 export const withPlainNewlines = (source: string): string => source.replace(/\r\n?/g, '\n');

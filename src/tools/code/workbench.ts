@@ -401,7 +401,8 @@ export const problemOf = (state: WorkbenchState) => state.problem ?? testProblem
 
 /** True if the error on screen is the one that the test met, so that the test's failing run is its cause. */
 export function isTestProblem(state: WorkbenchState): boolean {
-  const [shown, tested] = [problemOf(state), testProblemOf(state)];
+  const shown = problemOf(state);
+  const tested = testProblemOf(state);
   return !!tested && shown?.cause === tested.cause && shown.line === tested.line;
 }
 

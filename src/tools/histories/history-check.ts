@@ -195,7 +195,7 @@ function replaced(
   const now = { ...again, compatibleModels: before.compatibleModels };
   const others = { ...countByFinding, [before.finding]: countByFinding[before.finding] - 1 };
   return {
-    histories: histories.map((each) => (each === before ? now : each)),
+    histories: histories.map((history) => (history === before ? now : history)),
     countByFinding: { ...others, [now.finding]: others[now.finding] + 1 },
   };
 }

@@ -23,7 +23,7 @@ export function HistoryList() {
         {progress === null && text.headline(countByFinding)}
       </p>
       {ORDER.map((finding) => {
-        const own = histories.filter((each) => each.finding === finding);
+        const own = histories.filter((history) => history.finding === finding);
         return own.length > 0 && <HistoryGroup key={finding} finding={finding} histories={own} />;
       })}
     </>

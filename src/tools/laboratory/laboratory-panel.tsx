@@ -37,7 +37,7 @@ export function LaboratoryPanel() {
             title={text.experiments[experiment.id]?.title ?? experiment.id}
             {...fold(experiment.id)}
           >
-            <Repeated {...{ text, laboratory, experiment }} />
+            <Repeated text={text} laboratory={laboratory} experiment={experiment} />
           </Collapsible>
         ))}
         <Collapsible title={text.own.title} {...fold(CUSTOM_EXPERIMENT)}>
@@ -92,7 +92,7 @@ function Repeated(props: {
   return (
     <>
       <p>{description?.description}</p>
-      <Running {...{ text, laboratory, id }} onStart={() => laboratory.measure(id)} />
+      <Running text={text} laboratory={laboratory} id={id} onStart={() => laboratory.measure(id)} />
       <Results
         text={text}
         title={description?.title ?? id}

@@ -69,7 +69,8 @@ export function OwnSystemPart(props: {
         </label>
       </div>
       <Running
-        {...{ text, laboratory }}
+        text={text}
+        laboratory={laboratory}
         id={CUSTOM_EXPERIMENT}
         onStart={() => laboratory.measure(system)}
       />

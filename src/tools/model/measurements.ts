@@ -51,7 +51,8 @@ function withRecommended(need: Need, { plan }: Today, change: LayoutChange, runs
   if (levels.length === 1) return { ...change, recommended: change.standing.level };
   // Only the user's own hours make the runs with failures count.
   const after = planGrid({ ...decision, levels }, () => isGiven(decision, 'hours'));
-  const [tables, cells] = [tablesOf(need, subjectsOf(after)), cellsOf(need, after, runs)];
+  const tables = tablesOf(need, subjectsOf(after));
+  const cells = cellsOf(need, after, runs);
   if (!cells || !tables.every(isWhole)) return null;
   const { chosen } = recommend(after, cells, tables);
   return { ...change, ...(chosen && { recommended: chosen.level }) };

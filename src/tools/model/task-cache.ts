@@ -27,7 +27,8 @@ export function createTaskCache(remembered = 600) {
   const known = new Map<string, { results: unknown[]; count: number; isDone: boolean }>();
   const isMissing = ({ key }: { key: string }): boolean => !known.get(key)?.isDone;
   // Many tasks share one large scenario, so a key holds only its number.
-  const [byObject, byText] = [new WeakMap<object, number>(), new Map<string, number>()];
+  const byObject = new WeakMap<object, number>();
+  const byText = new Map<string, number>();
   const shortened = (field: string, value: unknown): unknown => {
     // A table follows from its run.
     if (field === 'table') return undefined;
@@ -49,7 +50,9 @@ export function createTaskCache(remembered = 600) {
       asked.push({ name, latest, tasks });
       return tasks.map(({ key }) => known.get(key)?.results as never);
     });
-    const keys = new Map(asked.flatMap(({ tasks }) => tasks.map((one) => [one.key, one] as const)));
+    const keys = new Map(
+      asked.flatMap(({ tasks }) => tasks.map((task) => [task.key, task] as const)),
+    );
     for (const key of known.keys())
       if (known.size > remembered && !keys.has(key)) known.delete(key);
     const batch = asked.find(({ tasks }) => tasks.some(isMissing));
@@ -60,7 +63,8 @@ export function createTaskCache(remembered = 600) {
       inputs: missing.map(({ input }) => input as never),
       showsProgress: batch.latest > 0,
       record: (results: unknown[], nth: number, isDone = true): void => {
-        const [{ key }, count] = [missing[nth]!, results.length];
+        const { key } = missing[nth]!;
+        const count = results.length;
         // A task that was stopped starts again, and repeats the results that are already shown.
         if (count >= (known.get(key)?.count ?? 0))
           known.set(key, { results: results.slice(-batch.latest), count, isDone });

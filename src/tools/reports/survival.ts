@@ -110,8 +110,8 @@ function withLeader(
   harm: string,
 ) {
   const effectOf = (one: FailureOutcome): string => String([one.writing, one.stoppedSites]);
-  const leaders = outcomes.flatMap((one) =>
-    one.leader && effectOf(one) === effectOf(outcomes[0]!) ? name(one.leader) : [],
+  const leaders = outcomes.flatMap((outcome) =>
+    outcome.leader && effectOf(outcome) === effectOf(outcomes[0]!) ? name(outcome.leader) : [],
   );
   const names = list([...new Set(leaders)], text.or);
   return outcomes[0]!.leader ? text.ifLeads({ harm, name: names }) : harm;
@@ -269,7 +269,7 @@ function resumesText(w: SurvivalWording, row: SurvivalRow): string {
   if (row.outcomes.some(({ recovers, leader }) => recovers === false && !leader))
     return resumes.never;
   if (row.outcomes.some(stopsWrites)) return resumes.repaired;
-  const micros = Math.max(...row.outcomes.map((one) => one.resumesAfter));
+  const micros = Math.max(...row.outcomes.map((outcome) => outcome.resumesAfter));
   const time = shortTime(micros);
   if (row.family === 'restart') return resumes.afterStart({ time });
   const when = micros === 0 ? resumes.atOnce : resumes.after({ time });
@@ -312,20 +312,22 @@ export const caseText = (w: SurvivalWording, one: FailureOutcome): string =>
 export function rowText(w: SurvivalWording, row: SurvivalRow) {
   const { text } = w;
   const { outcomes, total, coversAllData } = row;
-  const failureCount = outcomes.filter((one) => stopsWrites(one) || losesWrites(one)).length;
+  const failureCount = outcomes.filter(
+    (outcome) => stopsWrites(outcome) || losesWrites(outcome),
+  ).length;
   const tried = [
     failureCount > 0 && outcomes.length === total
       ? text.failing({ failureCount, totalCount: total })
       : total > 0 && text.tried({ triedCount: outcomes.length, totalCount: total }),
     !coversAllData && text.someData,
   ];
-  const [failover, stood] = [
-    failoverOf(row),
-    outcomes.find(({ standIn }, nth) => standIn && (nth === 0 || !stopsWrites(outcomes[0]!))),
-  ];
+  const failover = failoverOf(row);
+  const stood = outcomes.find(
+    ({ standIn }, nth) => standIn && (nth === 0 || !stopsWrites(outcomes[0]!)),
+  );
   const isRemote = outcomes[0]?.stoppedSites.some((id) => !new Map(row.layout).has(id));
   const notes = [
-    isRemote && row.levels.every((one) => one.startsWith('LOCAL_')) ? text.failover.local : [],
+    isRemote && row.levels.every((level) => level.startsWith('LOCAL_')) ? text.failover.local : [],
     stood ? text.standIn({ ...namesIn(w, stood.failure), b: w.name(stood.standIn!) }) : [],
     failover ? text.failover[failover] : [],
     row.family === 'link' && outcomes[0]?.leader && !isRemote ? text.failover.none : [],

@@ -32,7 +32,7 @@ export function Survival(props: SurvivalProps) {
   const { wording, headline, reason, change, title, goal, bySite } = props.summary;
   const { text } = wording;
   const { progress } = props;
-  const goals = FAILURE_FAMILIES.map((one) => [one, text.families[one]] as const);
+  const goals = FAILURE_FAMILIES.map((family) => [family, text.families[family]] as const);
   return (
     <>
       <section className="survival" aria-label={props.label}>

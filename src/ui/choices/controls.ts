@@ -67,7 +67,7 @@ export function useChoiceKey(control: Control): void {
     const { options } = control;
     const m = (): void => {
       const now = optionInForce(control, app.store.getState());
-      const next = options[(options.findIndex((one) => one === now) + 1) % options.length];
+      const next = options[(options.findIndex((option) => option === now) + 1) % options.length];
       if (next) choose(app, control, next);
     };
     return takeKeys(screen, { m, s: () => toggleSideBySide(app, system) });

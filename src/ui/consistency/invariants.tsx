@@ -22,17 +22,17 @@ export function InvariantResults({
     <section className="ladder-group">
       <h3>{words.title}</h3>
       <ul>
-        {invariants.map((each) => (
+        {invariants.map((invariant) => (
           <ModelListItem
-            key={each.invariant}
-            id={each.invariant}
-            status={standingOf(each)}
-            name={words.names[each.invariant].name}
-            glossaryTerm={words.terms[each.invariant]}
-            description={words.names[each.invariant].means}
-            statusText={standsText(text, each)}
+            key={invariant.invariant}
+            id={invariant.invariant}
+            status={standingOf(invariant)}
+            name={words.names[invariant.invariant].name}
+            glossaryTerm={words.terms[invariant.invariant]}
+            description={words.names[invariant.invariant].means}
+            statusText={standsText(text, invariant)}
           >
-            <InvariantEvidence invariant={each} runOperations={runOperations} />
+            <InvariantEvidence invariant={invariant} runOperations={runOperations} />
           </ModelListItem>
         ))}
       </ul>

@@ -36,7 +36,8 @@ export function evenAxis(
       );
     return positions;
   };
-  let [low, high] = [LEAST_STEP, MOST_STEP];
+  let low = LEAST_STEP;
+  let high = MOST_STEP;
   while (high - low > 0.005) {
     const middle = (low + high) / 2;
     if (spaced(middle).at(-1)! <= space) low = middle;
@@ -53,7 +54,7 @@ export function evenAxis(
             indexOf.get(time) ??
               Math.max(
                 0,
-                steps.findLastIndex((one) => one <= time),
+                steps.findLastIndex((step) => step <= time),
               )
           ]!,
   };

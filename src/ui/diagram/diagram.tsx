@@ -161,12 +161,21 @@ function Run(
       )}
       <div className="diagram-grid" data-direction={direction} style={style}>
         <LaneNames
-          {...{ context, diagram }}
+          context={context}
+          diagram={diagram}
           isRoomy={direction === 'down' || pitch >= 2.9}
           namesFollowers={pitch >= 4}
           laneControl={props.laneControl}
         />
-        <Plot {...{ context, diagram, layout, marked, selected, related, onSelect }}>
+        <Plot
+          context={context}
+          diagram={diagram}
+          layout={layout}
+          marked={marked}
+          selected={selected}
+          related={related}
+          onSelect={onSelect}
+        >
           {props.overlay?.(layout, diagram, fit.fontSizePx)}
         </Plot>
         {diagram.lanes.some(({ standing }) => standing) && (
@@ -177,7 +186,7 @@ function Run(
           </div>
         )}
       </div>
-      <Sentences {...{ context, diagram }} />
+      <Sentences context={context} diagram={diagram} />
     </div>
   );
 }
@@ -252,7 +261,8 @@ export function SpaceTimeDiagram(props: DiagramProps) {
             <Run
               key={at}
               {...props}
-              {...{ run, fit }}
+              run={run}
+              fit={fit}
               layout={nearView(fit.layouts[at]!)}
               hasHeading={hasHeadings}
             />
@@ -261,7 +271,9 @@ export function SpaceTimeDiagram(props: DiagramProps) {
       </div>
       {props.hasLegend !== false && (
         <Legend
-          {...{ context, diagrams, span }}
+          context={context}
+          diagrams={diagrams}
+          span={span}
           isDown={fit.layouts[0]?.direction === 'down'}
           hasStored={fit.layouts.some(({ labels }) =>
             labels.some(({ chips }) => chips.some(({ kind }) => kind === 'stored')),

@@ -37,7 +37,8 @@ export interface Fit {
 const NARROW_PX = 480;
 /** In a lower box, the lanes' names would leave no room for time to run down. */
 const LOW_PX = 220;
-const [LEAST_FONT_PX, MOST_FONT_PX] = [11, 26];
+const LEAST_FONT_PX = 11;
+const MOST_FONT_PX = 26;
 const HEADING = 1.6;
 /** How much wider than its column a label may be. The picture has this much margin in all. */
 const STICKS_OUT = 0.8;
@@ -100,20 +101,24 @@ export function fitted(
   const lanes = diagrams.flatMap((diagram) => diagram.lanes);
   const count = diagrams.length;
   const attempt = ({ direction, fontSizePx, isBrief, runs }: Arrangement, stretch = 1) => {
-    const [isDown, isSideBySide] = [direction === 'down', runs === 'sideBySide'];
+    const isDown = direction === 'down';
+    const isSideBySide = runs === 'sideBySide';
     const width =
       (box.width / fontSizePx - (isSideBySide ? count - 1 : 0)) / (isSideBySide ? count : 1) -
       (isDown ? STICKS_OUT : 0.1);
     const share = { stacked: 1 / count, sideBySide: 1, scrolled: isDown ? 0.85 : 0.7 }[runs];
     const height = (share * box.height) / fontSizePx - (hasHeadings ? HEADING : 0) - 0.1;
-    const roomy = diagrams.map((one) => (isDown ? width : height) / Math.max(1, one.lanes.length));
+    const roomy = diagrams.map(
+      (diagram) => (isDown ? width : height) / Math.max(1, diagram.lanes.length),
+    );
     const pitches = roomy.map((pitch) =>
       Math.min(MOST_PITCH[direction], Math.max(LEAST_PITCH[direction], pitch)),
     );
     const names = Math.max(
       0,
       ...lanes.map((lane) => {
-        const [name, role] = [laneName(context, lane), lastingRole(lane)];
+        const name = laneName(context, lane);
+        const role = lastingRole(lane);
         if (!isDown) return textWidth(name) + (role === 'leader' ? 2 : 1.1);
         return wrapped(name, Math.min(...pitches) - 0.2).height + (role ? LINE : 0) + 0.5;
       }),
@@ -131,12 +136,12 @@ export function fitted(
     const fits =
       Math.min(...roomy) >= LEAST_PITCH[direction] &&
       layouts.every(
-        (one) =>
-          one.length <= length + 0.01 &&
-          one.labels.every(
+        (layout) =>
+          layout.length <= length + 0.01 &&
+          layout.labels.every(
             ({ start, breadth }) =>
               start >= -0.01 &&
-              (!isDown || fontSizePx === LEAST_FONT_PX || breadth <= one.pitch + STICKS_OUT),
+              (!isDown || fontSizePx === LEAST_FONT_PX || breadth <= layout.pitch + STICKS_OUT),
           ),
       ) &&
       (!span || length >= LEAST_TRUE_LENGTH[direction]);
@@ -160,6 +165,6 @@ export function fitted(
     if (fit.fits) return zoom === 1 ? fit : attempt({ ...arrangement, isBrief: false }, zoom);
   }
   // The time axis scrolls, so it need not be cramped.
-  const needed = Math.max(span ? 24 : 0, ...layouts.map((one) => one.length));
+  const needed = Math.max(span ? 24 : 0, ...layouts.map((layout) => layout.length));
   return attempt(scrolled, zoom * Math.max(1, ((options.grows ? 1.5 : 1.1) * needed) / length));
 }

@@ -53,7 +53,7 @@ export const laneName = ({ words, names = {} }: DiagramWords, { id, kind }: Diag
 /** The role that a Raft replica has throughout. One that changes is marked where it does. */
 export function lastingRole({ states }: DiagramLane): 'leader' | 'follower' | undefined {
   const role = states[0]?.role;
-  const isLasting = states.every((one) => one.role === role);
+  const isLasting = states.every((state) => state.role === role);
   return isLasting && (role === 'leader' || role === 'follower') ? role : undefined;
 }
 
@@ -118,7 +118,10 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
   if (outcome === 'unknown') {
     // The replica may have answered that it cannot tell.
     const hasReply = diagram.messages.some(
-      (one) => one.to === request.lane && one.end === 'arrived' && one.endsAt === record.finishedAt,
+      (message) =>
+        message.to === request.lane &&
+        message.end === 'arrived' &&
+        message.endsAt === record.finishedAt,
     );
     const usual = hasReply ? text.unknown : text.noAnswer;
     return { text: wordsOf(context.words, record).flowReply ? headline : usual, kind: 'wait' };
@@ -161,12 +164,10 @@ export function resultChips(
   const { marks, lanes, requests } = diagram;
   const { id, outcome } = request.record;
   const holders = marks.filter(
-    (one) => (one.is === 'stored' ? one.request : one.is === 'value' && one.version) === id,
+    (mark) => (mark.is === 'stored' ? mark.request : mark.is === 'value' && mark.version) === id,
   );
-  const [count, total] = [
-    new Set(holders.map(({ lane }) => lane)).size,
-    lanes.filter(({ kind }) => kind === 'replica').length,
-  ];
+  const count = new Set(holders.map(({ lane }) => lane)).size;
+  const total = lanes.filter(({ kind }) => kind === 'replica').length;
   const isPartial =
     context.countsCopies && requests.length === 1 && outcome === 'ok' && 0 < count && count < total;
   return isPartial ? [chip, { text: context.text.copies(count, total), kind: 'note' }] : [chip];

@@ -105,7 +105,9 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
     // A wrong answer is filled, and would hide the next arrow that crosses its lane.
     const crossing =
       label.chips[0]?.kind === 'wrong' &&
-      messages.find((one) => one.sentAt > at && (one.from - lane) * (lane - one.to) > 0);
+      messages.find(
+        (message) => message.sentAt > at && (message.from - lane) * (lane - message.to) > 0,
+      );
     if (crossing) distances.push([at, crossing.sentAt, length - lead]);
   }
   // Nothing happens beside the first values, which are those of before the beginning.
@@ -137,7 +139,7 @@ function trueAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: Spa
   // The first values and the last answer stand outside the span.
   const start = Math.max(
     0,
-    ...labels.map((one) => (one.at === from ? Math.min(one.length, 4.5) : 0)),
+    ...labels.map((label) => (label.at === from ? Math.min(label.length, 4.5) : 0)),
   );
   const ends = labels.map(({ at, lead, length: own }) => {
     const share = (at - from) / span;
@@ -176,7 +178,8 @@ function stopOf({ faults }: Diagram, { from, to, end, endsAt }: DiagramMessage):
   const toward = Math.sign(to - from);
   const cuts = faults
     .filter(
-      (one) => one.kind === 'partition' && one.from <= endsAt && endsAt <= (one.until ?? Infinity),
+      (fault) =>
+        fault.kind === 'partition' && fault.from <= endsAt && endsAt <= (fault.until ?? Infinity),
     )
     .map(({ lane }) => lane! + 0.5)
     .filter((lane) => (lane - from) * (to - lane) > 0)
@@ -212,7 +215,7 @@ export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space):
   const progressOf = ({ sentAt, endsAt }: DiagramMessage): number =>
     Math.min(0.95, (diagram.until - sentAt) / Math.max(1, endsAt - sentAt));
   const visible = diagram.messages.filter(
-    (one) => one.end !== 'flying' || progressOf(one) >= LEAST_PROGRESS,
+    (message) => message.end !== 'flying' || progressOf(message) >= LEAST_PROGRESS,
   );
   const messages = visible.map((message): PlacedMessage => {
     const { from, to, sentAt, endsAt, end } = message;

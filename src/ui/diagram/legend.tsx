@@ -17,15 +17,15 @@ export function Legend(props: {
 }) {
   const { diagrams, span, context } = props;
   const { text } = context;
-  const messages = diagrams.flatMap((one) => one.messages);
-  const marks = new Set(diagrams.flatMap((one) => one.marks.map(({ is }) => is)));
-  const faults = diagrams.flatMap((one) => one.faults);
-  const lanes = diagrams.flatMap((one) => one.lanes);
+  const messages = diagrams.flatMap((diagram) => diagram.messages);
+  const marks = new Set(diagrams.flatMap((diagram) => diagram.marks.map(({ is }) => is)));
+  const faults = diagrams.flatMap((diagram) => diagram.faults);
+  const lanes = diagrams.flatMap((diagram) => diagram.lanes);
   const ends = new Set<string>(messages.map(({ end }) => end));
   const isLost = [...ends].some((end) => !['arrived', 'flying', 'waiting', 'unsent'].includes(end));
   const isAfter = diagrams.some(({ requests }) =>
-    requests.some((one) =>
-      requests.some(({ record, lane }) => record.id === one.after && lane !== one.lane),
+    requests.some((request) =>
+      requests.some(({ record, lane }) => record.id === request.after && lane !== request.lane),
     ),
   );
   const key = (name: string, className: string, data: object = {}, head?: string) => (
@@ -43,7 +43,7 @@ export function Legend(props: {
   const folded = diagrams.reduce((sum, one) => sum + one.folded, 0);
   return (
     <p className="diagram-legend" aria-hidden="true">
-      {NAMED.filter((kind) => messages.some((one) => one.kind === kind)).map((kind) =>
+      {NAMED.filter((kind) => messages.some((message) => message.kind === kind)).map((kind) =>
         key(text.kinds[kind], 'diagram-arrow', {
           'data-kind': kind,
           ...(kind === 'write' && { 'data-colour': 1 }),

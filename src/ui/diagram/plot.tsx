@@ -38,7 +38,7 @@ export function geometryOf({ direction, length, pitch }: Layout, { lanes }: Diag
     width,
     height,
     path: (...points: Point[]): string =>
-      points.map((one) => xy(one).map((n) => n.toFixed(2))).join(' '),
+      points.map((point) => xy(point).map((n) => n.toFixed(2))).join(' '),
     at(point: Point): CSSProperties {
       const [x, y] = xy(point);
       return { left: percent(x / width), top: percent(y / height) };
@@ -109,7 +109,8 @@ function Lanes({ diagram, layout, marked, geometry }: Props & { readonly geometr
   const line = (lane: number, from: number, to: number) =>
     `M${geometry.path([from, acrossOf(lane)], [to, acrossOf(lane)])}`;
   const band = (lane: number, from: number, to: number, half: number) => {
-    const [near, far] = [acrossOf(lane) - half, acrossOf(lane) + half];
+    const near = acrossOf(lane) - half;
+    const far = acrossOf(lane) + half;
     return `M${geometry.path([from, near], [to, near], [to, far], [from, far])}Z`;
   };
   const hasPeers = diagram.lanes.filter(({ kind }) => kind === 'replica').length > 1;
@@ -167,14 +168,16 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
   return diagram.requests.map(({ record, lane, after }) => {
     const { id, invokedAt, finishedAt, outcome } = record;
     const isOpen = outcome === null || finishedAt > diagram.until;
-    const [start, end] = [positionOf(invokedAt), isOpen ? now : positionOf(finishedAt)];
+    const start = positionOf(invokedAt);
+    const end = isOpen ? now : positionOf(finishedAt);
     if (layout.isFar?.(start, end)) return null;
-    const [near, far] = [acrossOf(lane) - BAR[direction], acrossOf(lane) + BAR[direction]];
+    const near = acrossOf(lane) - BAR[direction];
+    const far = acrossOf(lane) + BAR[direction];
     // Where time runs down, the line would strike through the request's name.
     const earlier =
       !context.hidesResults &&
       direction === 'right' &&
-      diagram.requests.find((one) => one.record.id === after);
+      diagram.requests.find((request) => request.record.id === after);
     const since = earlier ? positionOf(earlier.record.finishedAt) : 0;
     return (
       <g key={id}>
@@ -230,7 +233,7 @@ export function Plot(props: Props) {
         <Lanes {...props} geometry={geometry} />
         <Requests {...props} geometry={geometry} />
         {layout.messages.map((placed) => (
-          <Arrow key={placed.message.id} {...props} {...{ placed, geometry }} />
+          <Arrow key={placed.message.id} {...props} placed={placed} geometry={geometry} />
         ))}
       </svg>
       <div aria-hidden="true">

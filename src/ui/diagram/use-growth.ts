@@ -28,7 +28,8 @@ export function useGrowth(area: RefObject<HTMLElement | null>, box: Size, fit: F
   return (layout: Layout): Layout => {
     if (!fit) return layout;
     const at = (boxes: number): number => layout.length - (boxes * boxLength) / fit.fontSizePx;
-    const [from, to] = [at(boxesBack + 1 + MARGIN), at(boxesBack - 1 - MARGIN)];
+    const from = at(boxesBack + 1 + MARGIN);
+    const to = at(boxesBack - 1 - MARGIN);
     const isFar = (start: number, end: number): boolean => end <= from || to <= start;
     return {
       ...layout,

@@ -69,7 +69,7 @@ export function faultMapLayers(props: {
     ),
     topOverlay: (layout) =>
       pendingStormDuration === null ? (
-        <MessageTool layout={layout} {...{ textContext: context, app }} {...props} />
+        <MessageTool layout={layout} textContext={context} {...props} />
       ) : (
         <StormTool
           layout={layout}

@@ -193,7 +193,8 @@ function pathBetween(
     ({ a, b }) => (a === from && b === to) || (a === to && b === from),
   );
   if (cable) return { path: cable, direct: true, towards: cable.b === to ? 'b' : 'a' };
-  const [start, end] = [layout.nodes[from], layout.nodes[to]];
+  const start = layout.nodes[from];
+  const end = layout.nodes[to];
   return start && end ? { path: straightCurve(start, end), direct: false, towards: 'b' } : null;
 }
 

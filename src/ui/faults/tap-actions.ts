@@ -43,7 +43,8 @@ export function replicaActions(
   const cannotReceive = kind === 'cannotReceive' || kind === 'isolated';
   const copyPairs = (pairs: readonly DirectedHostPair[]) =>
     pairs.map(([a, b]): [string, string] => [a, b]);
-  const [outgoing, incoming] = [copyPairs(allFrom(host, ids)), copyPairs(allTo(host, ids))];
+  const outgoing = copyPairs(allFrom(host, ids));
+  const incoming = copyPairs(allTo(host, ids));
   const action = (label: string, intervention: UntimedIntervention): MapAction => ({
     label,
     run: () => intervene(intervention),

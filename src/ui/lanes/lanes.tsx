@@ -154,11 +154,15 @@ export function HistoryLanes(
               {name}
             </bdi>
             <LaneNames text={text} />
-            <LanePairView {...{ text, name, pair, faults }} />
+            <LanePairView text={text} name={name} pair={pair} faults={faults} />
           </div>
         );
       })}
-      {sides ? <CutAxis {...{ text, lanes }} hasLength /> : <TimeAxis {...{ text, lanes }} />}
+      {sides ? (
+        <CutAxis text={text} lanes={lanes} hasLength />
+      ) : (
+        <TimeAxis text={text} lanes={lanes} />
+      )}
       <LaneLegend text={text} all={[lanes]} hasFault={!sides && faults.length > 0} />
     </div>
   );

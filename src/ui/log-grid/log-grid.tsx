@@ -81,7 +81,7 @@ export function LogGrid(props: GridProps) {
   const prefix = useId();
   const ids = columns.flatMap(({ id, kind }) => (kind ? [] : id));
   const { x, y, onKeyDown, choose } = useCursor(ids, rows.length, (row, id) => {
-    const request = rows[row]!.cells[columns.findIndex((one) => one.id === id)]?.request;
+    const request = rows[row]!.cells[columns.findIndex((column) => column.id === id)]?.request;
     if (request !== undefined) onOpen?.(request);
   });
   const cellsOf = ({ cells }: GridRow, row: number) => {

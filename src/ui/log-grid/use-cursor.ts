@@ -9,7 +9,8 @@ export function useCursor(
 ) {
   const [cursor, setCursor] = useState({ row: 0, id: '' });
   const known = ids.indexOf(cursor.id);
-  const [x, y] = [known < 0 ? ids.length - 1 : known, Math.min(cursor.row, rowCount - 1)];
+  const x = known < 0 ? ids.length - 1 : known;
+  const y = Math.min(cursor.row, rowCount - 1);
   const onKeyDown = (event: KeyboardEvent) => {
     const moves: Record<string, readonly [number, number]> = {
       ArrowLeft: [x - 1, y],

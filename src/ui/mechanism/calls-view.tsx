@@ -20,7 +20,8 @@ function Money({ labels, inFlight }: { readonly labels: Labels; readonly inFligh
 }
 
 export function CallsView({ labels }: { readonly labels: Labels }) {
-  const [flowText, trail] = [useFlowWords(), useTrail()];
+  const flowText = useFlowWords();
+  const trail = useTrail();
   const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   const snapshot = useDiagram({ about: trail ? [trail.operation.id] : [] });
   // The diagram has the first answer. A phone that was left waiting learns more by asking again.

@@ -129,9 +129,11 @@ export function ChainView({ labels, snapshot }: Props) {
           {lanes.map((lane, at) => (
             <Fork
               key={at}
-              {...{ labels, snapshot, lane }}
+              labels={labels}
+              snapshot={snapshot}
+              lane={lane}
               name={lane.isDiscarded || followed.length > 1 ? nameOf(labels, lane) : soleName}
-              writes={snapshot.writes.filter((one) => laneOf(one) === lane)}
+              writes={snapshot.writes.filter((write) => laneOf(write) === lane)}
             />
           ))}
         </ul>

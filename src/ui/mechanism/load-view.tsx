@@ -125,8 +125,8 @@ function StaleReads({ labels: { words }, snapshot: { lanes, span, step } }: Prop
   return (
     <div className="load-stale" data-tone="wait">
       <div aria-hidden="true">
-        {columns.slice(0, Math.ceil(span / step)).map((one, at) => (
-          <i key={at} style={{ width: percent(step, span), height: percent(one, top) }} />
+        {columns.slice(0, Math.ceil(span / step)).map((column, at) => (
+          <i key={at} style={{ width: percent(step, span), height: percent(column, top) }} />
         ))}
       </div>
       <b>✕ {resultCounts(words, { stale }, ['stale'])} </b>

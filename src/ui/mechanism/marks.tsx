@@ -52,7 +52,7 @@ function evenColumns(total: number, aspect: number): number {
   ];
   return Math.max(
     1,
-    Math.ceil(total / (rows.find((one) => total % one === 0 && one > 0.7 * ideal) ?? rows[0]!)),
+    Math.ceil(total / (rows.find((row) => total % row === 0 && row > 0.7 * ideal) ?? rows[0]!)),
   );
 }
 

@@ -118,11 +118,13 @@ function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }
   const { labels, mechanism, snapshot, columns = 0 } = props;
   const track = useShell().system?.record.track;
   const span = ('span' in mechanism && mechanism.span) || 0;
-  if (snapshot.view === 'chain') return <ChainView {...{ labels, snapshot }} />;
-  if (snapshot.view === 'load') return <LoadView {...{ labels, snapshot }} />;
-  if (snapshot.view === 'order') return <OrderView {...{ labels, snapshot, span }} />;
-  if (snapshot.view === 'spread') return <SpreadView {...{ labels, snapshot }} />;
-  if (snapshot.view === 'waits') return <WaitsView {...{ labels, snapshot, span }} />;
+  if (snapshot.view === 'chain') return <ChainView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'load') return <LoadView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'order')
+    return <OrderView labels={labels} snapshot={snapshot} span={span} />;
+  if (snapshot.view === 'spread') return <SpreadView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'waits')
+    return <WaitsView labels={labels} snapshot={snapshot} span={span} />;
   if (snapshot.view === 'queue')
     return (
       mechanism.view === 'queue' && (
@@ -167,7 +169,8 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
     custom: useCustomText(mechanism, props),
   };
   if (props.isDiagram) return <Latest labels={labels} />;
-  if (props.trial) return <Drawing {...{ labels, mechanism }} snapshot={props.trial.snapshot} />;
+  if (props.trial)
+    return <Drawing labels={labels} mechanism={mechanism} snapshot={props.trial.snapshot} />;
   if (mechanism.view === 'log' && mechanism.by === 'write')
     return <ByWrite labels={labels} mechanism={mechanism} />;
   if (

@@ -95,7 +95,9 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
   const hasStock = stock.length > 0;
   const occupied = (places: readonly QueuePlace[]) => places.filter((place) => counts[place] > 0);
   const named = (places: readonly QueuePlace[]) =>
-    places.map((place) => <PlaceCount key={place} {...{ labels, snapshot, place }} />);
+    places.map((place) => (
+      <PlaceCount key={place} labels={labels} snapshot={snapshot} place={place} />
+    ));
   const groups = (places: readonly QueuePlace[]) =>
     places.map((place) => ({ ...STYLES[place], count: counts[place] }));
   const hasRoom = admissionRate + counts.waitingRoom > 0;

@@ -42,7 +42,10 @@ export function WaitsView(props: {
                     detail={isCutOff ? `✕ ${text.waits.noRoute}` : ''}
                   />
                   <WaitBar
-                    {...{ labels, median, counts, span }}
+                    labels={labels}
+                    median={median}
+                    counts={counts}
+                    span={span}
                     isLate={cutOff.length === 0 && counts.timedOut > counts.refused}
                   />
                 </p>

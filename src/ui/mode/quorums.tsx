@@ -84,7 +84,7 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   const button = (by: number, label: string, sign: string) => {
     const next = Math.max(1, Math.min(total, need + by));
     const level = next === need && !isNamed ? null : next;
-    return <StepButton {...{ tuner, field, level, label, sign }} />;
+    return <StepButton tuner={tuner} field={field} level={level} label={label} sign={sign} />;
   };
   return (
     <fieldset className="quorum-stepper" data-field={field} aria-label={text.quorum[field]}>

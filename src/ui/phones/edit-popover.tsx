@@ -91,7 +91,7 @@ function Versions(props: {
     <>
       <p>{messages.conflictHeading(items.length)}</p>
       <p className="own-acts-text">
-        {items.map((one) => `· ${one || messages.emptyText}`).join('\n')}
+        {items.map((item) => `· ${item || messages.emptyText}`).join('\n')}
       </p>
       <p>{messages.resolvePrompt}</p>
       <Removable client={props.client} items={all} />

@@ -124,7 +124,7 @@ export function ClientBadge(props: { readonly client: string; readonly isAlone?:
   const words = useMessages();
   const initial = personInitial(words, client);
   const square = useApp(
-    ({ summary }) => summary.phones.findIndex((one) => one.client === client) % 2 === 1,
+    ({ summary }) => summary.phones.findIndex((phone) => phone.client === client) % 2 === 1,
   );
   return (
     <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">

@@ -43,7 +43,8 @@ export function explainOverwrite(text: Text, evidence: EvidenceContext, overwrit
 
 export function explainSplit(text: Text, evidence: EvidenceContext, split: Split) {
   const { answer, startBalance, own, other, oneWallet } = split;
-  const [client, isRead] = [clientName(evidence, answer), answer.op.f === 'read'];
+  const client = clientName(evidence, answer);
+  const isRead = answer.op.f === 'read';
   const columns = [
     columnOf(evidence, other),
     { ...columnOf(evidence, own), reader: isRead ? client : undefined },

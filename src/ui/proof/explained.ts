@@ -43,7 +43,7 @@ export function splitIn(
 
 /** Searches from the end, since the request is usually a recent one. */
 const operationIn = ({ operations }: RunSummary, id: number | undefined) =>
-  operations.findLast((one) => one.id === id);
+  operations.findLast((operation) => operation.id === id);
 
 function explainedLoss({ violations }: RunSummary, lost: LostWrite): Explained {
   const violation = violations.find(
@@ -148,7 +148,7 @@ export function explainedIn(state: CaptionedRun, chosen?: JudgedRequest): Explai
   // Of two payments by the user that clash, the example is the later, but the news is the one that is lost.
   const rival = example?.record?.byHand && example.op.f !== 'read' && example.missedWrite;
   const lostRival =
-    rival && rival.byHand && summary.lostWrites.find((one) => one.version === rival.id);
+    rival && rival.byHand && summary.lostWrites.find((write) => write.version === rival.id);
   if (lostRival && !isOwnLoss) return explainedLoss(summary, lostRival);
   return example ? explainedRequest(state, example) : { violation: summary.violations[0] };
 }

@@ -68,7 +68,10 @@ export function overwriteOf(
   const ofRetained = ancestryOf(operations, loss.replacedBy);
   const lost = [...ofLost].filter((one) => !ofRetained.has(one));
   const retained = [...ofRetained].filter((one) => !ofLost.has(one));
-  const [payment, winner, first, rivalFirst] = [lost[0], retained[0], lost.at(-1), retained.at(-1)];
+  const payment = lost[0];
+  const winner = retained[0];
+  const first = lost.at(-1);
+  const rivalFirst = retained.at(-1);
   if (!payment || !winner || !first || !rivalFirst || ![...lost, ...retained].every(isPaid))
     return null;
   const startBalance = first.seen?.data;

@@ -31,7 +31,7 @@ export function separation(
 export function linksBetween({ fibres, hosts }: Scenario, sides: readonly [Side, Side]): number[] {
   const sideAt = (site: string): number =>
     sides.findIndex((side) =>
-      hosts.some((one) => one.site === site && side.hosts.includes(one.id)),
+      hosts.some((host) => host.site === site && side.hosts.includes(host.id)),
     );
   return fibres.flatMap(({ a, b }, index) => {
     const ends = [sideAt(a), sideAt(b)];

@@ -37,7 +37,9 @@ export function splitOf(
   const balance = isRead ? seen?.data : answer.data;
   if (!seen || balance == null || !(isRead || isPaid(answer))) return null;
   const { sides = [] } =
-    periods.findLast((one) => one.sides.length > 1 && overlaps(one, [invokedAt, finishedAt])) ?? {};
+    periods.findLast(
+      (period) => period.sides.length > 1 && overlaps(period, [invokedAt, finishedAt]),
+    ) ?? {};
   const sideOf = (one: OperationRecord) =>
     sides.find(({ hosts }) => hosts.includes(askedHost(scenario, one)));
   // A read need not see a payment that was confirmed while it was under way.

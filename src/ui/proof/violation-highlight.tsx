@@ -52,8 +52,8 @@ export function MomentPlate(shown: ShownMoment) {
 
 /** Map layers that highlight a violation's links and replicas while the playhead is at `shown.moment`. */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
-  cableOverlay: (layout) => <HighlightedCables {...{ shown, layout }} />,
-  signOverlay: (layout) => <HighlightedReplicas {...{ shown, layout, frame }} />,
+  cableOverlay: (layout) => <HighlightedCables shown={shown} layout={layout} />,
+  signOverlay: (layout) => <HighlightedReplicas shown={shown} layout={layout} frame={frame} />,
 });
 
 interface Marks {

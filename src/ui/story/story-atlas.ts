@@ -66,7 +66,8 @@ export function storyAtlas(
   const hidden = hiddenNodes(scenario, story);
   const hosts = filtered(atlas.hosts, (id) => !hidden.includes(id));
   const places = Object.values(hosts);
-  const [longitudes, latitudes] = [places.map(([lon]) => lon), places.map(([, lat]) => lat)];
+  const longitudes = places.map(([lon]) => lon);
+  const latitudes = places.map(([, lat]) => lat);
   const middle = (Math.min(...longitudes) + Math.max(...longitudes)) / 2;
   const isRegional = Math.max(...latitudes) - Math.min(...latitudes) < REGIONAL_SPAN;
   const placed = ({ clients, signs, hostOffsets = {} }: MapAtlas) => {

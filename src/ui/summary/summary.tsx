@@ -164,7 +164,8 @@ function Results(props: ResultProps) {
 
 function Result({ wording, order, phone }: ResultProps & { readonly phone: Phone }) {
   const scenario = useApp((state) => state.scenario);
-  const [loss, ticket] = [useLoss(phone), useTicket(phone)];
+  const loss = useLoss(phone);
+  const ticket = useTicket(phone);
   const { lastOperation: request } = phone;
   if (!request?.byHand || !ticket) return null;
   const sentence = resultText(wording, scenario, request, loss ?? ticket);
@@ -231,7 +232,9 @@ function NamedCuts({ wording }: PartProps) {
         {text.hint.cuts({ link: text.skip.summary })}
       </p>
       {cuts.map((cut) => {
-        const isCut = cut.oneWay ? undefined : cut.fibres.every((one) => cutFibres.includes(one));
+        const isCut = cut.oneWay
+          ? undefined
+          : cut.fibres.every((fibre) => cutFibres.includes(fibre));
         return (
           <QuietButton
             key={cut.id}

@@ -9,6 +9,8 @@ export function useBrokenInvariants(): readonly string[] | null {
   const values = useReadings(readingsOfColumns(invariants));
   return (
     values &&
-    invariants.filter((one) => unmetCondition(one, values) === 'must').map(({ reading }) => reading)
+    invariants
+      .filter((invariant) => unmetCondition(invariant, values) === 'must')
+      .map(({ reading }) => reading)
   );
 }

@@ -19,7 +19,7 @@ type System = NonNullable<ShellContext['system']>;
 /** Where clients write the time, under this or another strategy, a value is a position or a time of day. */
 function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, service: string) {
   const holdsTime =
-    clients.some((one) => one.service === service && one.workload?.writesTime) ||
+    clients.some((client) => client.service === service && client.workload?.writesTime) ||
     Object.values(strategies).some((all) => all.some(({ path }) => path.endsWith('.writesTime')));
   if (!holdsTime) return undefined;
   if (record.track) return (n: number) => kilometresAt(record, n);

@@ -75,7 +75,9 @@ export function fineMoment(micros: number): string {
 export function span(least: number, most: number | null): string {
   if (most === null) return `≥ ${duration(least)}`;
   if (least === most) return duration(least);
-  const [from, to] = [duration(least), duration(most)];
-  const [unit, same] = [to.split('\u00a0')[1], from.split('\u00a0')[1]];
+  const from = duration(least);
+  const to = duration(most);
+  const unit = to.split('\u00a0')[1];
+  const same = from.split('\u00a0')[1];
   return unit === same ? `${from.split('\u00a0')[0]}\u2013${to}` : `${from} \u2013 ${to}`;
 }

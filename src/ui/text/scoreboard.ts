@@ -66,7 +66,8 @@ export function withCountNames(
   const names = Object.entries(readings).flatMap(([name, reading]): [string, string][] => {
     const results = resultsCountedBy(reading);
     if (results.length === 0) return [];
-    const [heading, scope] = [upperFirst(headingOf(words, results)), text[`reading.${name}.scope`]];
+    const heading = upperFirst(headingOf(words, results));
+    const scope = text[`reading.${name}.scope`];
     return [[`reading.${name}`, scope ? `${heading} (${scope})` : heading]];
   });
   return { ...Object.fromEntries(names), ...text };

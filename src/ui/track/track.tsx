@@ -35,10 +35,8 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
   if (!from || !to) return null;
   const point = (metres: number) => lerpPoint(from, to, metres / (journey.length || 1));
-  const [rider, dot] = [
-    point(journey.position),
-    journey.lastRead && point(journey.lastRead.position),
-  ];
+  const rider = point(journey.position);
+  const dot = journey.lastRead && point(journey.lastRead.position);
   return (
     <g aria-hidden="true" pointerEvents="none">
       <path className="track-route" d={pathOf([from, to])} />

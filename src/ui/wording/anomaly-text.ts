@@ -27,10 +27,8 @@ export function anomalyText(words: Messages, scenario: Scenario, request: Judged
     });
   }
   if (outcome === 'staleRead' && missedWrite) {
-    const [valueShown, valueWritten] = [
-      record.seen?.data ?? 0,
-      missedWrite.data ?? amountAsked(missedWrite),
-    ];
+    const valueShown = record.seen?.data ?? 0;
+    const valueWritten = missedWrite.data ?? amountAsked(missedWrite);
     const timeSinceWrite = record.finishedAt - missedWrite.finishedAt;
     return verdict.stale({
       readerName,

@@ -99,7 +99,8 @@ function headlineOf(
   const valueShown = blame.seen?.data ?? 0;
   const { wrongValue } = violation;
   if (wrongValue) {
-    const [expected, actual] = [wrongValue.expected ?? 0, wrongValue.actual ?? 0];
+    const expected = wrongValue.expected ?? 0;
+    const actual = wrongValue.actual ?? 0;
     if (wrongValue.kind === 'decline') return verdict.wrongDecline({ readerName, balance: actual });
     if (wrongValue.kind === 'overdraft')
       return verdict.overdraft({ readerName, balance: expected });
@@ -168,7 +169,8 @@ function forkText(
     };
   }
   const sold = payments.reduce((sum, operation) => sum + amountAsked(operation), 0);
-  const [firstClient, secondClient] = [clientName(evidence, first), clientName(evidence, second)];
+  const firstClient = clientName(evidence, first);
+  const secondClient = clientName(evidence, second);
   if (sold > available) {
     return {
       headline: verdict.paidFrom({ sold, available }),

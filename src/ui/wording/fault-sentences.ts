@@ -24,7 +24,8 @@ function pairSentences(words: Messages, pairs: readonly Pair[]): string[] {
   const senders = [...new Set(pairs.map(([from]) => from))];
   const receivers = [...new Set(pairs.map(([, to]) => to))];
   if (pairs.length > 0 && senders.every((a) => receivers.every((b) => isAmong(pairs, a, b)))) {
-    const [sender, receiver] = [subjectOf(words, senders).names, subjectOf(words, receivers).names];
+    const sender = subjectOf(words, senders).names;
+    const receiver = subjectOf(words, receivers).names;
     return [words.caption.unheard({ sender, receiver })];
   }
   return about(words, [...new Set(pairs.flat())], words.fault.blockedAmong);

@@ -28,7 +28,7 @@ export function ownerOf(
   { words, scenario }: Pick<FlowWords, 'words' | 'scenario'>,
   key: Key,
 ): string {
-  const phones = scenario.clients.filter((one) => one.key === key).map(({ id }) => id);
+  const phones = scenario.clients.filter((client) => client.key === key).map(({ id }) => id);
   const ids = phones.length > 0 ? phones.slice(0, 2) : [key.slice(key.indexOf(':') + 1)];
   return ids.map((id) => personName(words, id)).join(' + ');
 }
@@ -195,7 +195,8 @@ function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail)
     return outcome === 'unknown' && lateReply === null ? caption.known : null;
   }
   const isUnheard = calls.some(
-    (one) => !one.answer && one.attempts > 1 && one.retryAt !== null && one.effect !== 'queued',
+    (call) =>
+      !call.answer && call.attempts > 1 && call.retryAt !== null && call.effect !== 'queued',
   );
   if (isUnheard && isWhole(summary)) return caption.repaired;
   const names = calls

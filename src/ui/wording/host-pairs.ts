@@ -24,7 +24,8 @@ export function describeHostPairs(
 ): HostPairSummary {
   const [first, second] = pairs;
   if (!first) return { kind: 'many', count: 0 };
-  const [from, to] = [nameOf(first[0]), nameOf(first[1])];
+  const from = nameOf(first[0]);
+  const to = nameOf(first[1]);
   if (pairs.length === 1) return { kind: 'one', from, to };
   if (pairs.length === 2 && second && isPair(first[1], first[0])(second)) {
     return { kind: 'both', from, to };

@@ -35,7 +35,8 @@ function sidesOf(words: Messages, state: CaptionedRun): QuorumSide[] {
 
 /** R and W, if nothing but a side's number of replicas decides what it answers. */
 function plainQuorums(state: CaptionedRun) {
-  const [{ scenario }, mode] = [state, currentMode(state)];
+  const { scenario } = state;
+  const mode = currentMode(state);
   const service = mainService(scenario);
   const isDecidedByLevels =
     hasNumbers(scenario, mode) &&

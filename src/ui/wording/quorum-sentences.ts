@@ -16,7 +16,8 @@ export function majorityIn({ summary: { groups, downHosts } }: CaptionedRun) {
 
 /** The quorum that no replica has. Null if one has it, or if the settings give it no single size. */
 export function lostQuorum(state: CaptionedRun) {
-  const [mode, refusals] = [currentMode(state), refusalsOf(state)];
+  const mode = currentMode(state);
+  const refusals = refusalsOf(state);
   const hasOneSize = !mainService(state.scenario).policy && shardsOf(state.scenario).length === 0;
   if (refusals.length === 0 || !refusals.every(Boolean) || !hasOneSize) return null;
   if (isVoted(mode)) return majorityIn(state);
@@ -36,13 +37,15 @@ export function shortageText(words: Messages, state: CaptionedRun): string | nul
     const mostUp = Math.max(
       ...groups.map(({ voterSets, hosts }) => votesOf(voterSets, without(hosts, downHosts)).have),
     );
-    const [needs, have] = [shortage.needs(lost), mostPeers];
+    const needs = shortage.needs(lost);
+    const have = mostPeers;
     if (mostUp >= lost.need) return `${shortage.hearEachOther({ have })} ${needs}`;
     return groups.length > 1 ? shortage.noSide(lost) : needs;
   }
   const lacking = (what: 'all' | 'writes') =>
     workingHosts(state).filter((host) => refusedByHost?.[host] === what);
-  const [all, writes] = [lacking('all'), lacking('writes')];
+  const all = lacking('all');
+  const writes = lacking('writes');
   if (all.length + writes.length === 0) return null;
   const subject = subjectOf(words, [...all, ...writes]);
   const hasLeader = [...all, ...writes].includes(state.summary.leader ?? '');
@@ -72,7 +75,8 @@ export function slownessText(words: Messages, state: CaptionedRun): string | nul
 
 /** Says what the other machines do, if Dynamo's N is below their number. */
 export function fewReplicasText(words: Messages, state: CaptionedRun): string | null {
-  const [mode, { replicaHosts }] = [currentMode(state), state.summary];
+  const mode = currentMode(state);
+  const { replicaHosts } = state.summary;
   if (!hasLevels(mode) || replicaHosts.length >= mainService(state.scenario).hosts.length)
     return null;
   const { standIns, fewReplicas } = words.shortage;

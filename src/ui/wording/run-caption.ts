@@ -98,7 +98,8 @@ function situationCaption(words: Messages, state: CaptionedRun): Headlined {
   const splitBrain = splitBrainCaption(words, state);
   if (splitBrain) return splitBrain;
   if (state.summary.doubleVote) return doubleVoteCaption(words, state.summary.doubleVote);
-  const [election, load] = [electionCaption(words, state), loadCaption(words, state)];
+  const election = electionCaption(words, state);
+  const load = loadCaption(words, state);
   if (faults.length === 0) return election ?? load ?? healthyCaption(words, state);
   if (election && time - faultsChangedAt < ELECTION_TIME) return election;
   const urgent = election ?? load;
@@ -206,7 +207,8 @@ function splitBrainCaption(words: Messages, { summary }: CaptionedRun): Headline
 }
 
 function doubleVoteCaption(words: Messages, vote: NonNullable<Situation['doubleVote']>): Headlined {
-  const [name, names] = [placeName(words, vote.host), namesOf(words, [vote.first, vote.second])];
+  const name = placeName(words, vote.host);
+  const names = namesOf(words, [vote.first, vote.second]);
   const facts = { name, names, term: vote.term };
   return [words.headline.votedTwice(facts), words.caption.votedTwice(facts)];
 }

@@ -19,7 +19,8 @@ export function switchedOff(
   mode = currentMode(state),
 ): SafeguardId[] {
   const { run, scenario } = state;
-  const isSet = ({ path }: { path: string }) => run.settings.some((one) => one.path === path);
+  const isSet = ({ path }: { path: string }) =>
+    run.settings.some((setting) => setting.path === path);
   return safeguardsOf(scenario, { service: mainServiceOf(scenario).id, mode })
     .filter(({ isOn, toggle }) => !isOn && toggle.some(isSet))
     .map(({ id }) => id);

@@ -45,7 +45,8 @@ export function fromUnit(unit: DisplayUnit, number: number): number {
 
 /** Formats two durations in short form. If rounding makes them look equal, the longer one is shown exactly. */
 export function shortTimes(less: number, more: number): readonly [string, string] {
-  const [short, long] = [shortTime(less), shortTime(more)];
+  const short = shortTime(less);
+  const long = shortTime(more);
   const alike = short === long && more > less;
   return [short, alike ? `${Math.round(more) / 1000}\u00a0ms` : long];
 }

@@ -59,7 +59,7 @@ export function followedIn(
   const isChosen =
     chosen &&
     chosen.latestPaymentId === latest?.id &&
-    summary.phones.some((one) => one.client === chosen.client);
+    summary.phones.some((phone) => phone.client === chosen.client);
   return isChosen ? chosen.client : latest?.client;
 }
 

@@ -122,10 +122,10 @@ function clientInterventions(
 
 /** True if the answer to the request's latest attempt is lost already, or will be. */
 function losesAnswer({ run }: Simulation, client: string, operation: number): boolean {
-  const latest = run.interventions.findLast((one) =>
-    one.kind === 'message'
-      ? !one.message.between && one.message.serves?.client === client
-      : one.kind === 'resend' && one.client === client,
+  const latest = run.interventions.findLast((intervention) =>
+    intervention.kind === 'message'
+      ? !intervention.message.between && intervention.message.serves?.client === client
+      : intervention.kind === 'resend' && intervention.client === client,
   );
   return latest?.kind === 'message' && latest.message.serves?.operation === operation;
 }
@@ -228,7 +228,7 @@ function recorded(stage: Stage, action: BoardAction, holdsReply: boolean): Board
 }
 
 function play(simulation: Simulation, at: Micros, interventions: readonly Untimed[]): void {
-  for (const one of interventions) simulation.replay({ ...one, at });
+  for (const intervention of interventions) simulation.replay({ ...intervention, at });
   simulation.runUntil(at + SUBSTEP - 1);
 }
 

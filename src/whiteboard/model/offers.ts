@@ -85,7 +85,8 @@ const hostActions = ({ simulation }: Board): BoardAction[] =>
 
 /** A stroke between each two neighbouring replicas, and then each replica alone. */
 function cutsOf(settings: BoardSettings): ActionOf<'cut'>[] {
-  const [lanes, replicas] = [boardLanes(settings), replicaIdsOf(settings)];
+  const lanes = boardLanes(settings);
+  const replicas = replicaIdsOf(settings);
   const strokes = replicas.slice(1).map((replica) => lanes.slice(0, lanes.indexOf(replica)));
   return [...strokes, ...replicas.map((replica) => [replica])].map((side) => ({
     kind: 'cut',

@@ -38,7 +38,7 @@ export function puzzleAllows(
 export function puzzleFoul(puzzle: Puzzle, { settings, steps }: Board) {
   if (!isAlike(settings, completeSettings(puzzle.settings))) return 'settings';
   const actions = steps.map(({ action }) => action);
-  const isFair = actions.every((one, at) => puzzleAllows(puzzle, actions.slice(0, at), one));
+  const isFair = actions.every((action, at) => puzzleAllows(puzzle, actions.slice(0, at), action));
   return isFair ? null : 'action';
 }
 

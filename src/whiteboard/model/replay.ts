@@ -78,7 +78,8 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
   let overflow = 0;
   for (const [index, { action }] of old.steps.entries()) {
     if ('message' in action || action.kind === 'timeout') continue;
-    let [from, adapted] = [board, action];
+    let from = board;
+    let adapted = action;
     if (action.kind === 'request' || action.kind === 'resend') {
       const { simulation, settings } = board;
       const { client } = action;

@@ -136,11 +136,9 @@ export function withBoardRules(service: ServiceSettings): ServiceSettings {
 
 /** Every lane is a site, with a link of its own to each other, so that any two groups of lanes can be cut apart. */
 function boardScenario(settings: BoardSettings): Scenario {
-  const [lanes, replicas, clients] = [
-    boardLanes(settings),
-    replicaIdsOf(settings),
-    clientIdsOf(settings),
-  ];
+  const lanes = boardLanes(settings);
+  const replicas = replicaIdsOf(settings);
+  const clients = clientIdsOf(settings);
   const { clientsCoordinate } = MODE_TRAITS[settings.mode];
   const hosts = clientsCoordinate ? [...replicas, ...clients] : replicas;
   return {

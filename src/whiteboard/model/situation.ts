@@ -54,6 +54,8 @@ export const openRequestOf = (
 
 /** The host that the client last sent a request to. */
 export function hostAskedBy({ run, scenario }: Simulation, client: string): string {
-  const move = run.interventions.findLast((one) => one.kind === 'move' && one.client === client);
+  const move = run.interventions.findLast(
+    (intervention) => intervention.kind === 'move' && intervention.client === client,
+  );
   return move?.kind === 'move' ? move.host : scenario.clients.find(({ id }) => id === client)!.host;
 }

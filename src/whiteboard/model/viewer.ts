@@ -127,8 +127,8 @@ function drawn(
   const late = new Set(messages.flatMap(({ id, isLate }) => (isLate ? id : [])));
   const ids = Array.from({ length: simulation.messages.sent + 1 }, (_, id) => id);
   const advance = (recorded: Simulation, time: Micros): void => {
-    for (const one of run.interventions.slice(recorded.run.interventions.length))
-      recorded.replay(one);
+    for (const intervention of run.interventions.slice(recorded.run.interventions.length))
+      recorded.replay(intervention);
     recorded.runUntil(time);
   };
   const cached = <T>(name: string, compute: () => T): T =>

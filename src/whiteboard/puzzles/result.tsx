@@ -61,7 +61,7 @@ function Solved({ id, text, steps }: Props & { readonly steps: number }) {
       headline={`✓ ${text.solved({ steps, par: PUZZLES[id].par! })}`}
       detail={`${detail} ${text.puzzles[id].why}`}
     >
-      <Onward {...{ id, text }} />
+      <Onward id={id} text={text} />
       {hasPanel('share') && (
         <LinkButton onClick={() => actions.openPanel('share')}>{text.share}</LinkButton>
       )}
@@ -100,7 +100,7 @@ function Exhausted({ id, text }: Props) {
       headline={`✓ ${text.impossible}`}
       detail={`${text.exhausted({ states })} ${text.puzzles[id].why}`}
     >
-      <Onward {...{ id, text }} />
+      <Onward id={id} text={text} />
     </Outcome>
   );
 }
@@ -123,8 +123,8 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
   if (!text) return children;
   const { par } = PUZZLES[id];
   const { hint } = text.puzzles[id];
-  if (view.solvedAfter !== null) return <Solved {...{ id, text }} steps={view.solvedAfter} />;
-  if (isClaimed && par === null) return <Exhausted {...{ id, text }} />;
+  if (view.solvedAfter !== null) return <Solved id={id} text={text} steps={view.solvedAfter} />;
+  if (isClaimed && par === null) return <Exhausted id={id} text={text} />;
   if (isClaimed && par !== null)
     return (
       <Outcome headline={text.possible({ par })} detail={hint}>

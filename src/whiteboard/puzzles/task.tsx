@@ -57,7 +57,9 @@ export function PuzzleRequests({ id }: { readonly id: PuzzleId }) {
   const requests: readonly ActionOf<'request'>[] = PUZZLES[id].requests;
   const byClient = new Map(requests.map(({ client, request }) => [client, request]));
   return [...byClient].map(([client, { kind, key }]) => {
-    const next = view.offers.actions.find((one) => one.kind === 'request' && one.client === client);
+    const next = view.offers.actions.find(
+      (action) => action.kind === 'request' && action.client === client,
+    );
     const verb = kind === 'check' ? 'read' : key === 'wallet' ? 'pay' : 'set';
     return (
       <button

@@ -82,12 +82,18 @@ export function electionOf(simulation: Simulation): Election | null {
   const [first] = contenders;
   if (!first) return null;
   const { host, term, votes } = first;
-  if (votes.length === 0 && contenders.every((one) => hearsLeader(simulation, live, one.host)))
+  if (
+    votes.length === 0 &&
+    contenders.every((contender) => hearsLeader(simulation, live, contender.host))
+  )
     return null;
   if (votes.length === 0)
     return { phase: 'waiting', host: settings.hosts[first.leader ?? -1] ?? null };
   const hasRival = contenders.some(
-    (one) => one !== first && one.term === term && settings.hosts[one.votedFor ?? -1] === one.host,
+    (contender) =>
+      contender !== first &&
+      contender.term === term &&
+      settings.hosts[contender.votedFor ?? -1] === contender.host,
   );
   const voting = hasRival ? 'rivals' : 'vote';
   return { phase: isCandidate(first) ? voting : 'pre-vote', host, term, votes: votes.length, need };

@@ -28,7 +28,8 @@ function serviceSignsOf(simulation: Simulation, focus: Focus, flows: FlowsSeen |
   const ids = Object.keys(scenario.services);
   const signs = new Map<string, ServiceSign>();
   for (const { slot, host: index, service: at } of replicas) {
-    const [host, serviceId] = [scenario.hosts[index]!.id, ids[at]!];
+    const host = scenario.hosts[index]!.id;
+    const serviceId = ids[at]!;
     const isWanted = focus.settings.hosts.includes(host)
       ? focus.isFlow && serviceId === focus.service
       : !signs.has(host);

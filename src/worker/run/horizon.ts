@@ -107,7 +107,8 @@ export class Horizon {
 
   /** Returns the first time after `time` at which playback should slow down, or null if none is known. */
   next(time: Micros): Micros | null {
-    const [user, other] = [this.userMoments.next(time), this.otherMoments.next(time)];
+    const user = this.userMoments.next(time);
+    const other = this.otherMoments.next(time);
     return user !== null && other !== null ? Math.min(user, other) : (user ?? other);
   }
 

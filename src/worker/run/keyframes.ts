@@ -99,7 +99,8 @@ export class Keyframes {
   latestAtOrBefore(time: Micros): Simulation {
     let found = this.keyframes.findLast((keyframe) => keyframe.time <= time) ?? this.keyframes[0];
     if (!found) throw new Error('the first keyframe is never dropped');
-    for (const one of this.nearSeeks) if (one.time <= time && one.time > found.time) found = one;
+    for (const seek of this.nearSeeks)
+      if (seek.time <= time && seek.time > found.time) found = seek;
     return found.simulation;
   }
 
@@ -122,10 +123,14 @@ export class Keyframes {
     let drop = 1;
     let best = Infinity;
     for (let i = 1; i < this.keyframes.length - 1; i++) {
-      const [left, right] = [this.keyframes[i - 1], this.keyframes[i + 1]];
+      const left = this.keyframes[i - 1];
+      const right = this.keyframes[i + 1];
       if (!left || !right) continue;
       const gap = right.eventCount - left.eventCount;
-      if (gap < best) [best, drop] = [gap, i];
+      if (gap < best) {
+        best = gap;
+        drop = i;
+      }
     }
     this.keyframes.splice(drop, 1);
   }

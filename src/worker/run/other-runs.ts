@@ -27,8 +27,8 @@ export class OtherRunCache {
     const runs = new Map<string, Simulation>();
     const simulations = new Map<Measurement, Simulation>();
     for (const [run, measurements] of wanted) {
-      const own = measurements.map((one) => {
-        const { strategy: _, mode: __, ...rest } = one;
+      const own = measurements.map((measurement) => {
+        const { strategy: _, mode: __, ...rest } = measurement;
         return rest as Measurement;
       });
       const key = `${isObserved(own)} ${run}`;
@@ -38,7 +38,7 @@ export class OtherRunCache {
           ? known
           : simulationFor(otherRun(measurements[0]!, simulation), own);
       runs.set(key, other);
-      for (const one of measurements) simulations.set(one, other);
+      for (const measurement of measurements) simulations.set(measurement, other);
     }
     this.runs = runs;
     for (const other of runs.values()) {

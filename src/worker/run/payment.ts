@@ -19,7 +19,7 @@ function progressOf(simulation: Simulation, operation: OperationRecord): Payment
   const owners = simulation.replicaHosts(operation.service, operation.op.key);
   const service = Object.keys(scenario.services).indexOf(operation.service);
   const knownAt = (slot: number): PaymentProgress['replicas'][number]['knows'] => {
-    if (!entry) return holders.some((one) => one.slot === slot) ? 'held' : 'nothing';
+    if (!entry) return holders.some((holder) => holder.slot === slot) ? 'held' : 'nothing';
     const { entries, first, length } = writes.ofReplica(slot).log;
     if (entry.index >= length || entries[entry.index - first]?.request?.id !== operation.id)
       return 'nothing';
@@ -33,7 +33,7 @@ function progressOf(simulation: Simulation, operation: OperationRecord): Payment
     })),
     ...((applied ?? operation.outcome) === 'declined' && { isDeclined: true }),
     replicas: replicas
-      .filter((one) => one.service === service)
+      .filter((replica) => replica.service === service)
       .map(({ slot, host }) => ({ host: scenario.hosts[host]!.id, knows: knownAt(slot) }))
       .filter(({ host, knows }) => owners.includes(host) || knows !== 'nothing'),
   };

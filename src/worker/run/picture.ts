@@ -179,7 +179,8 @@ function electionTimeoutOf(
   const ownName = protocol.electionTimer?.(state!);
   const timer = simulation.timer(slot, ownName ?? 'election');
   if (!timer) return NO_TIMEOUT;
-  const [waited, length] = [simulation.now - timer.setAt, timer.deadline - timer.setAt];
+  const waited = simulation.now - timer.setAt;
+  const length = timer.deadline - timer.setAt;
   // The heartbeat of a user's protocol is unknown.
   const usualWait = ownName === undefined ? OVERDUE_AFTER * heartbeat : 0.6 * length;
   return {

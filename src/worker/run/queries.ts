@@ -156,7 +156,8 @@ export class QueryRunner {
     const at = Math.min(time, host.lookaheadSimulation.now);
     const requests = readings.map((json) => JSON.parse(json) as Wanted);
     const ofValues = requests.filter(
-      (one): one is Reading => !('casesOf' in one || 'requestsOf' in one || 'mechanism' in one),
+      (request): request is Reading =>
+        !('casesOf' in request || 'requestsOf' in request || 'mechanism' in request),
     );
     const replayed = requests.every(isOfFrame) ? undefined : host.simulationAt(at);
     const under = replayed && (yield* this.otherRuns.catchUp(ofValues, replayed));

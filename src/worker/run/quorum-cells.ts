@@ -38,7 +38,8 @@ export interface QuorumCell extends Pick<
 }
 
 function servedIn(simulation: Simulation): Served {
-  const [focus, reach] = [focusOf(simulation.scenario), reachIn(simulation)];
+  const focus = focusOf(simulation.scenario);
+  const reach = reachIn(simulation);
   const { refusedByHost = {} } = refusingIn(simulation, focus, reach);
   const working = focus.settings.hosts.filter((host) => !reach.down.includes(host));
   return {

@@ -59,7 +59,9 @@ export function recordInterventions(
 function interventionsSoFar({ run, played, resolution, now }: Simulation): Intervention[] {
   const resolved = played.interventions.length - resolution.transfers.length;
   const timeOf = (one: Intervention, index: number) => asPlayed(one, index, resolution).at;
-  const past = run.interventions.slice(0, resolved).filter((one, i) => timeOf(one, i) <= now);
+  const past = run.interventions
+    .slice(0, resolved)
+    .filter((intervention, i) => timeOf(intervention, i) <= now);
   if (past.every(({ at }) => at <= now)) return past;
   return past.map((one, index) => ({ ...one, at: Math.min(one.at, timeOf(one, index)) }));
 }

@@ -133,7 +133,8 @@ export class RunHost {
 
   /** Returns a separate simulation at `time`, without affecting the one shown. */
   simulationAt(time: Micros): Simulation {
-    const [keyframe, shown] = [this.keyframes.latestAtOrBefore(time), this.displayedSimulation];
+    const keyframe = this.keyframes.latestAtOrBefore(time);
+    const shown = this.displayedSimulation;
     const simulation = (keyframe.now < shown.now && shown.now <= time ? shown : keyframe).clone();
     this.advance(simulation, time);
     return simulation;

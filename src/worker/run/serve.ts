@@ -179,7 +179,8 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
   };
 
   const answer = (hosted: HostedRun, message: ToWorker): void => {
-    const [{ host }, { runId }] = [hosted, message];
+    const { host } = hosted;
+    const { runId } = message;
     switch (message.type) {
       case 'frame':
         return answerFrame(ports, hosted, message);

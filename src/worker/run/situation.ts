@@ -46,7 +46,8 @@ const RECENT: Micros = 4_000_000;
 
 function isContended({ moments, now, operations }: Simulation, { settings }: Focus): boolean {
   if (moments.contendedAt === null || now - moments.contendedAt > RECENT) return false;
-  let [timedOut, answered] = [0, 0];
+  let timedOut = 0;
+  let answered = 0;
   for (let index = operations.length - 1; index >= 0; index--) {
     const { op, outcome, invokedAt } = operations.at(index)!;
     if (now - invokedAt > RECENT) break;
@@ -67,7 +68,8 @@ function overspentIn(
   )
     return undefined;
   const amounts: number[] = [];
-  let [sold, available] = [0, 0];
+  let sold = 0;
+  let available = 0;
   for (const { op, outcome, seen, invokedAt } of manualOperations.toReversed()) {
     if (op.key !== key || op.f === 'read') continue;
     if (op.f !== 'update' || op.change.kind !== 'pay') break;
@@ -120,7 +122,8 @@ function cutOffClientsIn(
   for (let back = 1; back <= Math.min(operations.length, LATEST_REQUESTS); back++) {
     const request = operations.at(operations.length - back)!;
     if (request.invokedAt < since) break;
-    const [host, side] = [settings.hosts[request.replica]!, sideOfSite[request.place]!];
+    const host = settings.hosts[request.replica]!;
+    const side = sideOfSite[request.place]!;
     if (request.service === service && hosted.has(side) && side !== sideOf(host)) asked.add(host);
   }
   return { strandedSites, hostsCutFromClients: settings.hosts.filter((host) => asked.has(host)) };
@@ -134,7 +137,8 @@ export function situationOf(
   faultsChangedAt: Micros,
 ): Situation {
   const reach = reachIn(simulation);
-  const [election, overspent] = [electionOf(simulation), overspentIn(simulation, focus)];
+  const election = electionOf(simulation);
+  const overspent = overspentIn(simulation, focus);
   const gap = leaderlessGapOf(simulation);
   const declared = declaredBallotsOf(simulation);
   const sides = groups.length > 1 ? valuesBySide(simulation, focus, groups) : null;

@@ -106,7 +106,7 @@ export function focusOf({ services, clients, shown }: Scenario): Focus {
   const service = shown?.service ?? Object.keys(services)[0] ?? '';
   const settings = services[service];
   if (!settings) throw new Error('a scenario has at least one service');
-  const owner = clients.find((one) => one.key !== undefined && one.service === service);
+  const owner = clients.find((client) => client.key !== undefined && client.service === service);
   const key = shown?.key ?? owner?.key ?? Object.keys(settings.initial)[0] ?? '';
   return focusFor(services, service, key);
 }

@@ -177,7 +177,8 @@ export function decodeFrame(block: Float64Array): Frame {
   let i = HEADER;
   for (let n = at(2); n > 0; n--, i += REPLICA_FIELDS) {
     const flags = at(i);
-    const [value, timeoutLeft] = [at(i + 2), at(i + 3)];
+    const value = at(i + 2);
+    const timeoutLeft = at(i + 3);
     replicas.push({
       up: flags % 2 === 1,
       stale: (flags & 2) === 2,

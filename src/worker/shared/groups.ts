@@ -127,7 +127,8 @@ export function hasVoterMajority(deciders: Group['voterSets'], hosts: readonly s
 
 /** Summarizes what one side of a partition can do. `isAlone` is true if no other side can accept payments. */
 function statementOf(abilities: readonly ReadWriteAbility[], isAlone: boolean): Group['ability'] {
-  const [reads, pays] = [abilities.map(({ read }) => read), abilities.map(canPay)];
+  const reads = abilities.map(({ read }) => read);
+  const pays = abilities.map(canPay);
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
   if (pays.includes(true)) return 'none';
   if (!reads.includes(true)) return 'cannot-decide';
@@ -156,7 +157,10 @@ function withLocalReads(
   const index = Object.keys(simulation.scenario.services).indexOf(service);
   const statuses = simulation.readStatuses(service, key);
   return simulation.replicas
-    .filter((one) => one.service === index && one.up && hosts.includes(settings.hosts[one.id]!))
+    .filter(
+      (replica) =>
+        replica.service === index && replica.up && hosts.includes(settings.hosts[replica.id]!),
+    )
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
@@ -174,7 +178,10 @@ function withinStalenessBound(
   const index = Object.keys(scenario.services).indexOf(service);
   const statuses = simulation.readStatuses(service, key);
   const live = replicas.filter(
-    (one) => one.service === index && one.state && hosts.includes(scenario.hosts[one.host]!.id),
+    (replica) =>
+      replica.service === index &&
+      replica.state &&
+      hosts.includes(scenario.hosts[replica.host]!.id),
   );
   const refusing = live
     .filter(({ slot }) => statuses[slot] === null)

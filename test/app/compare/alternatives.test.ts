@@ -77,7 +77,8 @@ describe('the chart line that shows the same run under another consistency mode'
         run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
       });
       expectToFollow(harness, other);
-      const [own, drawn] = [metricsOf(harness.state().summary), harness.state().otherMode!.metrics];
+      const own = metricsOf(harness.state().summary);
+      const drawn = harness.state().otherMode!.metrics;
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
       expect(metricsOf(harness.state().summary)).toEqual(drawn);

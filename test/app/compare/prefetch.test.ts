@@ -78,7 +78,8 @@ test('the figures follow less often on a device where each update costs frames, 
     app.actions.setScenarioField('crowd.size', 15);
     app.actions.setSpeed(1);
     app.actions.play(true);
-    let [updates, nextMs] = [0, 16];
+    let updates = 0;
+    let nextMs = 16;
     for (let shownMs = 0; shownMs < 10_000;) {
       const before = state().summary;
       frame(nextMs);
@@ -106,7 +107,8 @@ test('on a device that drops frames, the worker is asked for fewer frames, the r
       for (let played = 0; played < count; played++) cycle.forEach((gapMs) => frame(gapMs));
     };
     playCycles(15);
-    const [from, times] = [app.frame()!.time, new Set<number>()];
+    const from = app.frame()!.time;
+    const times = new Set<number>();
     app.onFrame(({ time }) => times.add(time));
     playCycles(10);
     expect(state().playing).toBe(true);
@@ -178,7 +180,8 @@ describe('an expected run', () => {
 
 describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('appears instantly and gives the same state as simulating on demand', () => {
-    const [prefetching, waiting] = [openAtRest(), openAtRest({ device: SAVING })];
+    const prefetching = openAtRest();
+    const waiting = openAtRest({ device: SAVING });
     for (const harness of [prefetching, waiting]) harness.rest();
     expect(prefetching.begun).toEqual(MODES);
     expect(waiting.begun).toEqual(['cp']);

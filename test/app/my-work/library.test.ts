@@ -46,7 +46,8 @@ function openTab(saved = new Map<string, string>()) {
 test('two tabs that edit one item make one copy, and a rename makes none', () => {
   const { one, other } = twoTabs();
   const item = one.add(content('first'));
-  const [mine, theirs] = [one.open(item), other.open(item)];
+  const mine = one.open(item);
+  const theirs = other.open(item);
   other.rename(item.id, 'Pune');
   for (const round of [1, 2]) {
     mine.save(content(`mine ${round}`));
@@ -61,7 +62,8 @@ test('two tabs that edit one item make one copy, and a rename makes none', () =>
 
 test('a refused save is retried after a deletion, and spares what another tab saved meanwhile', () => {
   const { one, other, quota } = twoTabs();
-  const [item, old] = [one.add(content('first')), one.add(content('old'))];
+  const item = one.add(content('first'));
+  const old = one.add(content('old'));
   quota.isFull = true;
   one.open(item).save(content('mine'));
   expect(one.status.getState().unsavedItems).toMatchObject([{ text: 'mine' }]);

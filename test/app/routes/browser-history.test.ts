@@ -93,7 +93,8 @@ let forget: (() => void)[] = [];
 
 async function load() {
   for (const one of forget) one();
-  [forget, listeners] = [[], []];
+  forget = [];
+  listeners = [];
   vi.resetModules();
   (await import('../../../src/ui/kit/registry.ts')).installFeatures(FEATURES);
   const { createBrowserApp } = await import('../../../src/app/browser.ts');
@@ -131,7 +132,9 @@ async function load() {
 }
 
 beforeEach(() => {
-  [entries, at, pendingSteps] = [[], 0, []];
+  entries = [];
+  at = 0;
+  pendingSteps = [];
   show(null, '', '/');
 });
 

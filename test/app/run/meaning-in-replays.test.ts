@@ -149,7 +149,7 @@ describe('Crash the leader', () => {
       replicas: simulated(apart, FAULT).replicas,
       facts: (one) => one.protocol.facts(one.state),
     };
-    expect(replicas.filter((one) => facts(one).role === 'leader')).toHaveLength(2);
+    expect(replicas.filter((replica) => facts(replica).role === 'leader')).toHaveLength(2);
     expect(downAt(after(apart, FAULT, CRASH_LEADER), 7 * SECOND)).not.toEqual(['bkc']);
   });
 });

@@ -20,7 +20,8 @@ function watched(mode: Mode) {
     { run, playhead: 0, playedUntil: 0, branches: [], undone: [] },
     { createSimulation, wallMs: () => wallMs },
   );
-  const [sender, receiver] = [new SummarySender(), new SummaryReceiver()];
+  const sender = new SummarySender();
+  const receiver = new SummaryReceiver();
   const at = (time: number): RunSummary => {
     wallMs += 1000;
     const { summary } = host.frame(time, Infinity);

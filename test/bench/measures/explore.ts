@@ -12,8 +12,11 @@ const PLAIN_SECONDS = 10;
 const secondsSince = (start: number): number => Math.round((performance.now() - start) / 10) / 100;
 
 function reduced(search: BoardSearch, expected: string) {
-  const [start, cpuBefore] = [performance.now(), process.cpuUsage()];
-  let [bytes, kind, states] = [0, '', 0];
+  const start = performance.now();
+  const cpuBefore = process.cpuUsage();
+  let bytes = 0;
+  let kind = '';
+  let states = 0;
   for ({ kind, states } of searchBoard(search)) {
     const { heapUsed, arrayBuffers } = process.memoryUsage();
     bytes = Math.max(bytes, heapUsed + arrayBuffers);
@@ -49,7 +52,9 @@ export function measure(): Figures {
   );
   const largest = reduced(searchOf({ mode: 'tunable', serial: true }), 'unfinished');
   const figures = searches.flatMap((search, at) => {
-    const [name, own, other] = [NAMES[at]!, ours[at]!, plain(search)];
+    const name = NAMES[at]!;
+    const own = ours[at]!;
+    const other = plain(search);
     return Object.entries({
       Seconds: own.seconds,
       CpuSeconds: own.cpu,

@@ -45,7 +45,8 @@ function listHistory(): string {
     return (state >>> 8) % end;
   };
   const lists = Array.from({ length: LISTS }, (_, key) => ({ key, held: [] as number[] }));
-  let [keys, element] = [LISTS, 0];
+  let keys = LISTS;
+  let element = 0;
   const lines: string[] = [];
   const open: string[] = [];
   for (let i = 0; i < TRANSACTIONS; i++) {

@@ -95,7 +95,7 @@ async function visit(built: BuiltPage, one: SwitchCase, modes: readonly Mode[], 
 }
 
 const medianOf = (waits: readonly SwitchTiming[], of: keyof SwitchTiming = 'ms'): number =>
-  Math.round(median(waits.map((one) => one[of])));
+  Math.round(median(waits.map((wait) => wait[of])));
 
 export async function measurePage(built: BuiltPage): Promise<Figures> {
   const light = new SwitchCase(playground('mumbai', 'round', 'cp'), 300);

@@ -17,7 +17,10 @@ const PHONE = {
   hasTouch: true,
   isMobile: true,
 };
-const [FROM, CUT_AT, HEALED_AT, UNTIL] = [20 * SECOND, 23 * SECOND, 31 * SECOND, 32 * SECOND];
+const FROM = 20 * SECOND;
+const CUT_AT = 23 * SECOND;
+const HEALED_AT = 31 * SECOND;
+const UNTIL = 32 * SECOND;
 
 const CHARTED = `document.querySelector('.run-stretch') !== null`;
 const IS_OVER = `document.querySelector('.run-hash').dataset.time >= ${UNTIL}`;
@@ -55,8 +58,8 @@ export async function measurePage(built: BuiltPage): Promise<Figures> {
     while (rounds.length < ROUNDS)
       rounds.push(await play(built, mode, (await calibratePhone(built.browser)).rate));
     typical.push({
-      p95: median(rounds.map((one) => one.p95)),
-      figuresEveryMs: median(rounds.map((one) => one.figuresEveryMs)),
+      p95: median(rounds.map((round) => round.p95)),
+      figuresEveryMs: median(rounds.map((round) => round.figuresEveryMs)),
     });
   }
   return {

@@ -55,7 +55,7 @@ export async function measurePage(built: BuiltPage): Promise<Figures> {
   const minutes = [await timeStory(built, 'mumbai', 60), await timeStory(built, 'india', 60)];
   const long = await timeStory(built, 'mumbai', 600);
   return {
-    firstStepMs: tenths(Math.max(...minutes.map((one) => one.firstMs))),
+    firstStepMs: tenths(Math.max(...minutes.map((minute) => minute.firstMs))),
     allStepsSeconds: tenths(Math.max(...[...minutes, long].map((one) => one.wholeMs)) / 1000),
   };
 }

@@ -41,7 +41,8 @@ async function visit(browser: Browser, builds: readonly Files[], visitor: Visito
   await tab.locator('.site-tools').getByRole('button').last().click();
   await tab.locator('.stage[data-live]').waitFor();
   await untilSaved(tab, savesData ? offline.playground({ size: '#' }).slice(0, 20) : offline.whole);
-  const [bytes, requests] = [site.bytes(), site.paths.length];
+  const bytes = site.bytes();
+  const requests = site.paths.length;
   if (builds[1]) {
     site.deploy(builds[1]);
     await untilUpdated(tab);

@@ -31,7 +31,9 @@ function figureOf(id: Id, change = {}, index = 0) {
   const read = (name: string, run: Run = link.run, until: Micros = link.playhead) =>
     new LessonEvaluator().read([name], { run, until, shown: null }, null)[name];
   const service = scenario.services['main']!;
-  const cables = link.run.interventions.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
+  const cables = link.run.interventions.flatMap((intervention) =>
+    intervention.kind === 'cut' ? intervention.fibres : [],
+  );
   return {
     service,
     history,

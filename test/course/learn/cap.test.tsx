@@ -13,7 +13,7 @@ describe('the UI’s explanation of CAP and the modes', () => {
   it('each mode button shows the mode’s name and then a short description', async () => {
     await renderApp({ free: true });
     const modes = within(get.group(/^Mode/)).getAllByRole('radio');
-    expect(modes.map((one) => one.closest('label')?.textContent)).toEqual([
+    expect(modes.map((mode) => mode.closest('label')?.textContent)).toEqual([
       'CP Right, or refuse',
       'AP Always answer',
       'Tunable You choose R and W',

@@ -284,7 +284,8 @@ describe('the marks', () => {
   });
 
   test('travel in the file of Export everything, which undoes no progress', async () => {
-    const [from, to] = [openAppHarness({}).app, openAppHarness({}).app];
+    const from = openAppHarness({}).app;
+    const to = openAppHarness({}).app;
     const done = [PATH[1]!, systemItem('upi'), practiceItem('quorums')];
     for (const item of done) markFinished(from.storage, item);
     markPlace(from.storage, systemItem('bank'), 2);

@@ -48,7 +48,9 @@ interface Work {
 export async function countWork(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const work: Work = { awaitedFrames: new Set(), tasks: 0 };
-    const [ask, cancel, Plain] = [requestAnimationFrame, cancelAnimationFrame, Worker];
+    const ask = requestAnimationFrame;
+    const cancel = cancelAnimationFrame;
+    const Plain = Worker;
     const counted = (set: typeof setTimeout) => (callback: () => void, delay?: number) =>
       set(() => (work.tasks++, callback()), delay);
     Object.assign(window, {

@@ -165,7 +165,7 @@ const storm =
       const { cables } = await rendered(user.page);
       await user.drag(
         await centre(disc),
-        cables.find((each) => each.fibre === 'harbour')!.points[20]!,
+        cables.find((cable) => cable.fibre === 'harbour')!.points[20]!,
       );
     }
     await expect(disc).toHaveCount(0);

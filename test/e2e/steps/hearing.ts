@@ -34,7 +34,10 @@ function record(): void {
       if (!(target instanceof Element && target.matches('.announcer'))) continue;
       for (const added of addedNodes) {
         const sentences = [...added.childNodes].map(({ textContent }) => textContent!.trim());
-        heard.push({ text: sentences.join(' '), untrue: sentences.filter((one) => !isTrue(one)) });
+        heard.push({
+          text: sentences.join(' '),
+          untrue: sentences.filter((sentence) => !isTrue(sentence)),
+        });
       }
     }
   }).observe(document, { childList: true, subtree: true });
@@ -69,8 +72,10 @@ export const focusDefect = (page: Page): Promise<string | null> =>
     const drawn = at.closest('label, .dial-rail, .row-owner, .pay') ?? at;
     if (!drawn.checkVisibility({ visibilityProperty: true })) return defect('hidden');
     const isInView = [...drawn.getClientRects()].some((box) => {
-      const [left, right] = [Math.max(0, box.left), Math.min(innerWidth, box.right)];
-      const [top, bottom] = [Math.max(0, box.top), Math.min(innerHeight, box.bottom)];
+      const left = Math.max(0, box.left);
+      const right = Math.min(innerWidth, box.right);
+      const top = Math.max(0, box.top);
+      const bottom = Math.min(innerHeight, box.bottom);
       // The parts of a map are not solid, so the map itself counts.
       const own = drawn.closest('.map-stage, svg') ?? drawn;
       return (
@@ -95,7 +100,7 @@ export const focusDefect = (page: Page): Promise<string | null> =>
       ...(drawn === at ? [] : drawn.querySelectorAll('*')),
     ];
     const hasRing = rings
-      .map((one) => getComputedStyle(one))
+      .map((ring) => getComputedStyle(ring))
       .some(
         (style) =>
           style.outlineStyle !== 'none' || style.boxShadow !== 'none' || style.stroke !== 'none',

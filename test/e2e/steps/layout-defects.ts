@@ -70,7 +70,8 @@ function findDefects(): string[] {
   const insideOf = (one: Element): Box => {
     const { left, top, right, bottom } = one.getBoundingClientRect();
     if (!(one instanceof HTMLElement)) return { left, top, right, bottom };
-    const [x, y] = [left + one.clientLeft, top + one.clientTop];
+    const x = left + one.clientLeft;
+    const y = top + one.clientTop;
     const isInline = one.clientWidth === 0;
     return isInline
       ? { left, top, right, bottom }
@@ -313,7 +314,8 @@ function findDefects(): string[] {
     if (styleOf(control).display === 'inline' && around > plain(control.textContent).length) {
       return true;
     }
-    const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+    const x = (box.left + box.right) / 2;
+    const y = (box.top + box.bottom) / 2;
     const reach = [-11, 11].flatMap((by) => [[x + by, y] as const, [x, y + by] as const]);
     const isReached = ([left, top]: readonly [number, number]): boolean => {
       const at = document.elementFromPoint(left, top);
@@ -325,10 +327,8 @@ function findDefects(): string[] {
       if (other.closest('label') === control.closest('label') && control.closest('label'))
         return true;
       const near = boxOf(other);
-      const [dx, dy] = [
-        Math.max(near.left - x, 0, x - near.right),
-        Math.max(near.top - y, 0, y - near.bottom),
-      ];
+      const dx = Math.max(near.left - x, 0, x - near.right);
+      const dy = Math.max(near.top - y, 0, y - near.bottom);
       return Math.hypot(dx, dy) >= 12;
     });
   };
@@ -354,7 +354,8 @@ function findDefects(): string[] {
         found.add(`control cut off: ${name} by ${nameOf(rest.by)}`);
         continue;
       }
-      const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+      const x = (box.left + box.right) / 2;
+      const y = (box.top + box.bottom) / 2;
       const cover = coverAt(control.closest('label') ?? control, x, y);
       if (cover && isAbove(cover, control)) continue;
       if (cover) found.add(`control covered: ${name} by ${nameOf(cover)}`);

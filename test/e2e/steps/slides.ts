@@ -84,7 +84,7 @@ export function textsOnScreen(page: Page, parts: string): Promise<string[]> {
         ? []
         : [...node.childNodes].flatMap(read);
     };
-    return elements.filter((one) => one.checkVisibility()).flatMap(read);
+    return elements.filter((element) => element.checkVisibility()).flatMap(read);
   });
 }
 

@@ -21,7 +21,8 @@ export const translate = (page: Page): Promise<void> =>
             text.appendData(next.data);
             next.remove();
           }
-          const [outer, inner] = [document.createElement('font'), document.createElement('font')];
+          const outer = document.createElement('font');
+          const inner = document.createElement('font');
           inner.append(text.data);
           outer.append(inner);
           text.before(outer);

@@ -10,7 +10,9 @@ import { changes, pays, reads, reported, triangle } from '../small.ts';
 const under = (strategy: string, ...more: Run['settings']) => ({
   settings: [{ path: 'strategy', value: strategy }, ...more],
 });
-const [KABIR, DIVYA, MEERA] = ['bank-delhi:kabir', 'bank-bengaluru:divya', 'bank-mumbai:meera'];
+const KABIR = 'bank-delhi:kabir';
+const DIVYA = 'bank-bengaluru:divya';
+const MEERA = 'bank-mumbai:meera';
 const sends = (at: number, from: string, to: string, amount: number): Intervention =>
   changes(at, from.split(':')[1]!, { kind: 'act', name: 'pay-to', fields: { to, amount } }, from);
 const machines = (bank: string): string[] => [1, 2, 3].map((n) => `bank-${bank}-${n}`);

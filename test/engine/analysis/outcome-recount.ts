@@ -73,8 +73,8 @@ export class ObservedRun {
     if (!sides || new Set(sides).size < 2) return null;
     const differs = (state: (typeof states)[number], at: number): boolean =>
       state.sides.join() !== sides.join() && states[at + 1]?.at !== state.at;
-    const first = 1 + states.findLastIndex((one, at) => at < own && differs(one, at));
-    const until = states.find((one, at) => at > own && differs(one, at))?.at ?? Infinity;
+    const first = 1 + states.findLastIndex((state, at) => at < own && differs(state, at));
+    const until = states.find((state, at) => at > own && differs(state, at))?.at ?? Infinity;
     return { sides, since: states[first]!.at, until };
   }
 

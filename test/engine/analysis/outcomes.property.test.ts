@@ -99,7 +99,8 @@ function expectRecount(observed: ObservedRun): void {
   expect(wholeRun.verdict === 'notLinearizable').toBe(simulation.measures().verdict === 'violated');
   expectLiveRecount(observed, all);
   expect(outcomes.window).toMatchObject(window ?? { kind: 'run' });
-  const [since, until] = [window?.since ?? 0, window?.until ?? Infinity];
+  const since = window?.since ?? 0;
+  const until = window?.until ?? Infinity;
   const isLate = (one: Recounted): boolean =>
     (one.record?.finishedAt ?? 0) >= until && observed.waitedForRepair(one);
   const listed = new Set(
@@ -125,7 +126,8 @@ function expectRecount(observed: ObservedRun): void {
 
 /** Asks for the counts at drawn moments, as the worker does, and recounts them at each of `moments`. */
 function expectRecounts(run: Run, moments: readonly number[]): void {
-  const [observed, dice] = [new ObservedRun(run), new SeededRandom(run.seed)];
+  const observed = new ObservedRun(run);
+  const dice = new SeededRandom(run.seed);
   for (const moment of moments) {
     while (observed.simulation.now < moment * SECOND) {
       countOutcomes(observed.simulation);

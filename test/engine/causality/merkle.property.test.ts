@@ -38,7 +38,8 @@ function exchange(a: readonly MerkleEntry[], b: readonly MerkleEntry[]) {
 
 function differentLeaves(a: readonly MerkleEntry[], b: readonly MerkleEntry[]): number[] {
   const text = ({ key, id, stamp }: MerkleEntry): string => `${key} ${id} ${stamp.join(' ')}`;
-  const [inA, inB] = [new Set(a.map(text)), new Set(b.map(text))];
+  const inA = new Set(a.map(text));
+  const inB = new Set(b.map(text));
   const different = [
     ...a.filter((entry) => !inB.has(text(entry))),
     ...b.filter((entry) => !inA.has(text(entry))),

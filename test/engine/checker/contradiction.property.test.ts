@@ -34,7 +34,7 @@ function recordedBy(events: readonly HistoryEvent[]): RecordedOperation[] | null
     .filter(({ type }) => type === 'invoke')
     .flatMap((call): RecordedOperation[] => {
       const { process, operation: id, key } = call;
-      const end = events.find((one) => one.operation === id && one.type !== 'invoke');
+      const end = events.find((event) => event.operation === id && event.type !== 'invoke');
       // Drop failed operations. Keep an unfinished write only if another operation saw its value.
       const seen = events.some(
         ({ type, version, seen: saw, operation }) =>
@@ -85,7 +85,8 @@ test('an ordering cycle is found if and only if the history is not linearizable'
 });
 
 function isTrue({ from, to, why, reader, replaced }: JudgedEdge, all: readonly OperationRecord[]) {
-  const [a, b] = [all[from]!, all[to]!];
+  const a = all[from]!;
+  const b = all[to]!;
   const wrote = b.op.f !== 'read' && b.outcome !== 'declined';
   switch (why) {
     case 'real-time':
@@ -189,8 +190,8 @@ test('the explanation of a linearizability violation begins with the operation t
   expect([nobody.operations, nobody.contradiction]).toEqual([nobody.violation.operations, null]);
   // Make the second update a payment that was declined because it read a stale balance.
   const { records } = imported(litmus('A u x 0 1\nB u x 0 2'))!;
-  const declined = records.map((one, at) =>
-    at === 1 ? { ...one, outcome: 'declined' as const } : one,
+  const declined = records.map((record, at) =>
+    at === 1 ? { ...record, outcome: 'declined' as const } : record,
   );
   expect(explained(declined).contradiction).not.toBeNull();
 });
@@ -201,11 +202,9 @@ test('if there are several ordering cycles, `contradictionOf` picks the one that
     to,
     why,
   });
-  const [past, old, seen] = [
-    step(0, 1, 'real-time'),
-    step(1, 2, 'overwrite'),
-    step(2, 0, 'reads-from'),
-  ];
+  const past = step(0, 1, 'real-time');
+  const old = step(1, 2, 'overwrite');
+  const seen = step(2, 0, 'reads-from');
   const other = [step(3, 4, 'real-time'), step(4, 3, 'overwrite')];
   const edges = [past, old, seen, ...other];
   expect(contradictionOf(edges, 4)).toEqual({ before: [other[1]], after: [other[0]] });

@@ -10,7 +10,8 @@ export function litmus(lines: string): RecordedHistory {
     .split('\n')
     .flatMap((line): RecordedEvent[] => {
       const [process = '', f, key = '', first, second] = line.trim().split(' ');
-      const [operand, made] = [Number(first), Number(second)];
+      const operand = Number(first);
+      const made = Number(second);
       const event = (type: RecordedEvent['type'], name: string, value: unknown): RecordedEvent => {
         return { process, type, f: name, value, key };
       };

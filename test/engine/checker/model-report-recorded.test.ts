@@ -145,7 +145,8 @@ describe('checking that all reads after the last write agree', () => {
   test('the convergence verdict is `unknown` after an update of unknown outcome, but `ok` after a declined update', () => {
     const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
-      convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;
+      convergenceOfReads(records.map((record, at) => (at === 0 ? { ...record, outcome } : record)))
+        .verdict;
     expect([ended('declined'), ended('unknown')]).toEqual(['ok', 'unknown']);
   });
 });
@@ -157,8 +158,8 @@ test('a staleness proof names the oldest write that the read missed', () => {
   expect(proofOfLag(first, 2)).toMatchObject({ operations: [0, 1, 2], support: [{}, {}] });
   // The proof ignores failed writes, writes to other keys, and other reads.
   const others = imported(litmus('A w y 1\nA w x 2\nA r x 2\nA w x 3\nB r x 0'))!.records;
-  const refused = others.map((one, at) =>
-    at === 1 ? { ...one, outcome: 'failed' as const } : one,
+  const refused = others.map((other, at) =>
+    at === 1 ? { ...other, outcome: 'failed' as const } : other,
   );
   expect(proofOfLag(refused, 4)).toMatchObject({ operations: [3, 4], support: [] });
 });

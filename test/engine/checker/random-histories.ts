@@ -97,7 +97,8 @@ export function recordedFrom(
   const names = pending.map((_, i) => i);
   const limbo: Pending[] = [];
   const states = [init];
-  let [next, asked] = [0, 0];
+  let next = 0;
+  let asked = 0;
   const take: Take = (below) => (numbers[next++] ?? 0) % below;
   const takeEffect = (operation: Pending): void => {
     if (operation.done) return;

@@ -191,10 +191,14 @@ describe('the linearizability checker on histories with a known violation', () =
       expect([found.at, found.kind]).toEqual([rows.length - 1, kind]);
       const events = eventsFrom(rows);
       const saw = ({ from, to }: Violation['edges'][number]): boolean =>
-        events.some((one) => one.operation === to && [one.version, one.seen].includes(from));
+        events.some(
+          (event) => event.operation === to && [event.version, event.seen].includes(from),
+        );
       expect(found.edges.filter(({ from, to }) => from === to)).toEqual([]);
       expect(found.edges.filter((edge) => edge.why === 'reads-from' && !saw(edge))).toEqual([]);
-      expect(found.operations.every((id) => events.some((one) => one.operation === id))).toBe(true);
+      expect(found.operations.every((id) => events.some((event) => event.operation === id))).toBe(
+        true,
+      );
     },
   );
 });

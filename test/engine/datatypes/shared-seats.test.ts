@@ -35,7 +35,7 @@ function runWith(mode: 'cp' | 'ap', seed: number): Run {
     scenario: {
       ...merging,
       services: { seats: merging.services['seats']! },
-      clients: merging.clients.filter((one) => one.service === 'seats' && !one.workload),
+      clients: merging.clients.filter((client) => client.service === 'seats' && !client.workload),
       timeline: [],
     },
     mode,

@@ -61,7 +61,8 @@ function closureOf({ events, hops }: Exchange): (a: number, b: number) => boolea
 const step = fc.tuple(fc.nat(2), fc.nat(3), fc.nat(3));
 
 test('an event’s causal past and future match the definition of happens-before', async () => {
-  let [led, apart] = [0, 0];
+  let led = 0;
+  let apart = 0;
   await fc.assert(
     fc.property(fc.array(step, { minLength: 2, maxLength: 40 }), fc.nat(), (steps, at) => {
       const exchange = exchangeOf(steps);
@@ -73,10 +74,8 @@ test('an event’s causal past and future match the definition of happens-before
       const future = futureOf(hops, chosen.line, spot);
       for (const { line, place } of events) {
         if (place === chosen.place) continue;
-        const [before, after] = [
-          comesBefore(place, chosen.place),
-          comesBefore(chosen.place, place),
-        ];
+        const before = comesBefore(place, chosen.place);
+        const after = comesBefore(chosen.place, place);
         expect(place <= (past.get(line)?.eventIndex ?? -1)).toBe(before);
         expect(place >= (future.get(line)?.eventIndex ?? Infinity)).toBe(after);
         if (before || after) led++;

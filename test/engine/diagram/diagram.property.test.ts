@@ -100,7 +100,7 @@ test.each(Object.entries(PROTOCOLS))(
         );
 
         for (const { id, end, endsAt, sentAt } of diagram.messages.filter(
-          (one) => one.end !== 'unsent',
+          (message) => message.end !== 'unsent',
         )) {
           if (end === 'flying' || end === 'waiting')
             expect(ends.get(id)?.endsAt ?? Infinity).toBeGreaterThanOrEqual(diagram.until);

@@ -18,7 +18,7 @@ function drawn(changes, until, query = {}) {
     arrows: diagram.messages.map(
       ({ from, to, kind, end }) => `${nameOf(from)} ${kind} ${nameOf(to)} ${end}`,
     ),
-    marksOn: (id, is) => diagram.marks.filter((one) => nameOf(one.lane) === id && one.is === is),
+    marksOn: (id, is) => diagram.marks.filter((mark) => nameOf(mark.lane) === id && mark.is === is),
     verdicts: diagram.requests.map(({ lane, anomaly }) => [nameOf(lane), anomaly]),
   };
 }
@@ -96,7 +96,7 @@ describe('amid traffic, the diagram', () => {
     );
     expect(simulation.facts(slot)).toMatchObject({ role: 'leader', term });
     expect(
-      arrows.filter((one) => one.endsWith(`yes ${lanes[lane].id} arrived`)).length,
+      arrows.filter((arrow) => arrow.endsWith(`yes ${lanes[lane].id} arrived`)).length,
     ).toBeGreaterThanOrEqual(2);
     expect(arrows.join()).not.toContain('write');
   });

@@ -27,7 +27,8 @@ class Witness implements Observer {
 }
 
 function logged(run: Run, until: number): { log: RunLog; witness: Witness } {
-  const [log, witness] = [new RunLog(), new Witness()];
+  const log = new RunLog();
+  const witness = new Witness();
   const simulation = createSimulation(run, { observers: () => [log, witness] });
   log.begin(simulation);
   simulation.runUntil(until);
@@ -41,7 +42,8 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
 
     test('links each message to the received message that caused it', () => {
       const { log, witness } = logged(run, 13_000_000);
-      let [led, begun] = [0, 0];
+      let led = 0;
+      let begun = 0;
       const byId = new Map([...log.loggedMessages].map((one) => [one.flight.id, one]));
       for (const { flight, causedBy } of log.loggedMessages) {
         expect([flight.id, causedBy]).toEqual([flight.id, witness.after.get(flight.id) ?? null]);

@@ -77,7 +77,8 @@ test.each([
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
     const checker = new SessionChecker((a, b) => {
-      const [first, second] = [stamps.get(a), stamps.get(b)];
+      const first = stamps.get(a);
+      const second = stamps.get(b);
       return first && second && byStamp(first, second);
     });
     const broken: number[] = [];

@@ -25,7 +25,9 @@ test.each<Mode>(['cp', 'ap'])(
   (mode) => {
     const { flights, simulation } = messagesOf(mode);
     const arrivals = new Map(
-      flights.filter(({ status }) => status === 'delivered').map((one) => [followedBy(one), one]),
+      flights
+        .filter(({ status }) => status === 'delivered')
+        .map((flight) => [followedBy(flight), flight]),
     );
     const begun = { attempt: 0, timer: 0, boot: 0 };
     for (const flight of flights) {

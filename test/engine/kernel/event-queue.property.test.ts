@@ -50,7 +50,8 @@ test('events are popped in time order, with ties in insertion order, however far
 test('a cloned event queue is independent of the original and yields the same events', async () => {
   await forAll(script, script, (before, after) => {
     const queue = new EventQueue();
-    let [value, now] = [0, 0];
+    let value = 0;
+    let now = 0;
     const play = (on: EventQueue, steps: readonly (number | null)[]): void => {
       for (const step of steps) {
         if (step !== null) on.push(now + step, value++);
@@ -59,9 +60,11 @@ test('a cloned event queue is independent of the original and yields the same ev
     };
     play(queue, before);
     const copy = queue.clone();
-    const [valueThen, nowThen] = [value, now];
+    const valueThen = value;
+    const nowThen = now;
     const rest = (on: EventQueue): unknown[] => {
-      [value, now] = [valueThen, nowThen];
+      value = valueThen;
+      now = nowThen;
       play(on, after);
       return Array.from({ length: on.size }, () => popNext(on));
     };
@@ -76,7 +79,9 @@ test('events with equal times stay in insertion order over millions of events, a
     (a, b) => a.time - b.time || a.value - b.value,
   );
   let random = 1;
-  let [now, value, wrong] = [0, 0, 0];
+  let now = 0;
+  let value = 0;
+  let wrong = 0;
   // Push enough events to exhaust the queue's 2^20 sequence numbers three times, many with equal times.
   for (; value < 3 * 2 ** 20; value++) {
     random = (Math.imul(random, 1664525) + 1013904223) >>> 0;

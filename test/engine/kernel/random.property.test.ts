@@ -152,7 +152,8 @@ const unit = fc.nat(2 ** 32 - 1).map((x) => x / 2 ** 32);
 
 test('a sampled delay is a whole number of microseconds, and never decreases as the random draw grows', async () => {
   await forAll(simple, unit, unit, (delay, a, b) => {
-    const [low, high] = [sampleDelay(delay, Math.min(a, b)), sampleDelay(delay, Math.max(a, b))];
+    const low = sampleDelay(delay, Math.min(a, b));
+    const high = sampleDelay(delay, Math.max(a, b));
     expect(Number.isSafeInteger(low) && low >= 0).toBe(true);
     expect(low).toBeLessThanOrEqual(high);
   });

@@ -147,7 +147,8 @@ test('an intervention added mid-run has the same effect as one scheduled at the 
 
 test('an intervention in a cloned simulation changes its trace from that time on and leaves the original unaffected', () => {
   const { kernel } = runKernel(30_000, setupOf(3, []));
-  const [fork, hash] = [kernel.clone(), kernel.traceHash()];
+  const fork = kernel.clone();
+  const hash = kernel.traceHash();
   fork.intervene(cut(30_001, 0));
   expect(fork.traceHash()).toBe(hash);
   expect(kernel.cuts).toEqual([-1, -1, -1]);

@@ -4,7 +4,8 @@ import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { bothWays, check, simulated, update } from '../runs.ts';
 
 const MS = 1000;
-const [NARIMAN, ANDHERI] = [0, 3];
+const NARIMAN = 0;
+const ANDHERI = 3;
 const HOSTS = mumbai.hosts.map(({ id }) => id);
 
 const pay = (ms: number, client: string, amount = 100): Intervention =>

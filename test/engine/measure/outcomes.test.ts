@@ -185,7 +185,8 @@ describe('the window', () => {
 
 test('counts of one branch or moment do not leak into another that shares its past', () => {
   const { simulation: past } = at(4, 'ap', [], { settings: LIGHT });
-  const [whole, cut] = [past.clone(), past.clone()];
+  const whole = past.clone();
+  const cut = past.clone();
   const fault: Intervention = { kind: 'cut', at: ms(5000), fibres: ISLAND };
   cut.intervene(fault);
   cut.runUntil(8 * SECOND);

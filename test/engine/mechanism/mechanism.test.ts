@@ -156,7 +156,8 @@ describe('the logs', () => {
       { view: 'log', hosts: ['worli', 'andheri'], catchUp: true },
     );
     expect(cellsOf(at(7 * SECOND))[0]).toEqual(['1 shared ravi', '1 missing', '1 missing']);
-    const [shared, late] = ['1 shared ravi', '1 caught-up ravi'];
+    const shared = '1 shared ravi';
+    const late = '1 caught-up ravi';
     expect(cellsOf(at(12 * SECOND))).toEqual([[shared, late, late, shared], Array(4).fill(shared)]);
   });
 
@@ -252,7 +253,7 @@ describe('the lanes', () => {
       const callee = kind === 'reply' ? lost.from : lost.to;
       expect(lost.kind).toBe(kind);
       expect(
-        marks.filter((one) => one.lane === callee && one.is === 'value' && one.at < 4 * SECOND),
+        marks.filter((mark) => mark.lane === callee && mark.is === 'value' && mark.at < 4 * SECOND),
       ).toHaveLength(values);
     },
   );

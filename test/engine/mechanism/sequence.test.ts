@@ -35,7 +35,7 @@ function watch(run: Run, mechanism: Mechanism) {
   };
 }
 
-const lessonOf = (id: string) => CLASSIC_SCENES.find((one) => one.id === id)!;
+const lessonOf = (id: string) => CLASSIC_SCENES.find((scene) => scene.id === id)!;
 
 function step(id: string, index: number, change: Partial<Run> = {}, view?: Mechanism) {
   const { run, from, until } = scenesOf(lessonOf(id))[index]!;

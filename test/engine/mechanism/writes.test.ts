@@ -174,7 +174,8 @@ function misplaced({ columns, marks: last }: WritesSnapshot, witness: Witness): 
       // That leaves out reads, elections, and an acknowledgement from a replica that had a newer version.
       if (id.startsWith('read') || !witness.had[row]?.has(cell?.request ?? NaN)) return [];
       const had = (kind: string) => witness.hadAt.get(kind)![row]?.has(cell!.request!) ?? false;
-      const [before, after] = [lines.slice(0, at + 1).flat(), lines.slice(at + 1).flat()];
+      const before = lines.slice(0, at + 1).flat();
+      const after = lines.slice(at + 1).flat();
       const [next] = lines.slice(at + 1).flat();
       const wrong = [
         before.some(had) && 'it had the write before a line to its left',
@@ -216,7 +217,8 @@ const drawnRun = fc
   .map(({ scenario, mode, seed, levels, faults }): Partial<Run> => {
     const { hosts, clients } = resolved(runOf({ scenario }));
     const interventions = faults.flatMap(({ kind, target, lasts }, turn) => {
-      const [at, cuts] = [ms(2000 + 2500 * turn), CUTS[scenario]];
+      const at = ms(2000 + 2500 * turn);
+      const cuts = CUTS[scenario];
       const fault =
         kind === 'switch'
           ? [switchTo(MODES[target % 3]!, at)]
@@ -438,7 +440,8 @@ describe('the writes of every replica', () => {
       expect(columns.length).toBeLessThanOrEqual(20);
       return work;
     };
-    const [short, long] = [workAt(40 * SECOND), workAt(400 * SECOND)];
+    const short = workAt(40 * SECOND);
+    const long = workAt(400 * SECOND);
     expect(short).toBeGreaterThan(0);
     // Finding a phone's write is a binary search, which takes a few steps more.
     expect(long).toBeLessThan(1.15 * short);

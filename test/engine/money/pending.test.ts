@@ -123,7 +123,10 @@ describe('a client with a pending payment', () => {
   });
 
   test('still learns the outcome of its oldest payment by polling, after several newer payments have finished', () => {
-    const impatient = { ...upi, clients: upi.clients.map((one) => ({ ...one, deadline: s(0.1) })) };
+    const impatient = {
+      ...upi,
+      clients: upi.clients.map((client) => ({ ...client, deadline: s(0.1) })),
+    };
     const newer = [3.5, 4, 4.5, 5].map((time) => pay(time, 'meera', 'kabir'));
     const settings = within('switch.checks', { first: s(3) });
     const run = begun([cut(2), pay(3), ...newer, heal(12)], settings, impatient);
@@ -220,7 +223,8 @@ describe('a bank that can process one debit or credit per second', () => {
 const trouble = fc
   .tuple(fc.integer({ min: 2000, max: 14_000 }), fc.nat(), fc.nat(2))
   .map(([ms, which, kind]): Intervention[] => {
-    const [from, to] = [ms * 1000, s(22)];
+    const from = ms * 1000;
+    const to = s(22);
     const host = upi.hosts[which % upi.hosts.length]!.id;
     const fibres = [upi.fibres[which % upi.fibres.length]!.id];
     const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
@@ -253,10 +257,8 @@ test('under random faults, balances plus money in transit are conserved at all t
 describe('the payment properties that the randomized (swarm) tests check', () => {
   const broken = (simulation: Simulation): string[] => {
     simulation.runUntil(upi.duration);
-    const [seen, knobs] = [
-      { simulation } as SwarmObservation,
-      { scenario: upi } as SwarmConditions,
-    ];
+    const seen = { simulation } as SwarmObservation;
+    const knobs = { scenario: upi } as SwarmConditions;
     return PAYMENT_PROPERTIES.filter(({ holds }) => !holds(seen, knobs)).map(({ name }) => name);
   };
 

@@ -137,10 +137,8 @@ test('a link’s bandwidth adds a delay proportional to message size', () => {
   // Use datagrams, so that retransmissions after the injected packet loss add no delay.
   scenario.transport = 'datagram';
   const flights = delivered(scenario).filter(({ from, to }) => from + to === 1);
-  const [calm, stormy] = [
-    flights.filter(({ dueAt }) => dueAt < 1_000_000),
-    flights.filter(({ sentAt }) => sentAt > 1_000_000),
-  ];
+  const calm = flights.filter(({ dueAt }) => dueAt < 1_000_000);
+  const stormy = flights.filter(({ sentAt }) => sentAt > 1_000_000);
   for (const flight of calm) {
     expect(flight.dueAt - flight.sentAt).toBe(10_000 + onTheWire(flight));
   }

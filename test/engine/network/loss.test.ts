@@ -44,11 +44,9 @@ const answered = ({ byPlace }: Measures): number => overall(byPlace)!;
 describe.each(['cp', 'tunable'] as const)(
   'a network that loses 2 % of messages, under %s',
   (mode) => {
-    const [calm, lossy, gone] = [
-      measured(mode, 0),
-      measured(mode, 0.02),
-      measured(mode, 0.02, 'datagram'),
-    ];
+    const calm = measured(mode, 0);
+    const lossy = measured(mode, 0.02);
+    const gone = measured(mode, 0.02, 'datagram');
 
     test('with TCP transport, availability and median latency barely change, but p99 latency rises', () => {
       expect(answered(calm)).toBe(1);

@@ -148,7 +148,8 @@ test('for a consistency level that needs k replicas, latency is the round trip t
       const cut = pairsOf(drawn)
         .filter((pair) => apart.includes(pair))
         .map(([a, b]) => fibreOf(a, b));
-      const [whole, broken] = [measured(drawn, level, []), measured(drawn, level, cut)];
+      const whole = measured(drawn, level, []);
+      const broken = measured(drawn, level, cut);
       agree(whole, expected(drawn, level, []));
       agree(broken, expected(drawn, level, cut));
       broken.forEach((time, city) => {

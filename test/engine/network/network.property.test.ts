@@ -13,7 +13,7 @@ function fates(setup: KernelSetup): Record<string, string> {
     death
       ? `${death.at} ${death.why} on ${death.fibre} at ${death.where}`
       : `${dueAt} ${status} over ${watcher.flights
-          .find((each) => each.kind === kind)!
+          .find((flight) => flight.kind === kind)!
           .route.map((leg) => leg.fibre)
           .join(' ')}`,
   ];
@@ -195,7 +195,8 @@ test('each network link drops messages at its loss rate, at uniformly random poi
   const { kernel, watcher } = runKernel(10_000_000, setup);
   const lost = (fibre: number): Flight[] =>
     watcher.flights.filter(({ death }) => death?.why === 'loss' && death.fibre === fibre);
-  const [first, second] = [lost(0), lost(1)];
+  const first = lost(0);
+  const second = lost(1);
   // Each link drops 20 % of what reaches it: about 400 of 2000 at the first. Tolerances are about 5 sigma.
   expect(Math.abs(first.length - 400)).toBeLessThan(90);
   expect(Math.abs(second.length - (2000 - first.length) * 0.2)).toBeLessThan(85);
@@ -368,11 +369,13 @@ test('under random networks and cuts, each message follows a connected path of l
     const { sent, delivered, lost } = kernel.messages;
     expect([sent, delivered + lost, kernel.flights(0).length]).toEqual([100, 100, 0]);
     for (const { route, sentAt, dueAt, death, to, from } of watcher.flights) {
-      let [site, time] = [from, sentAt];
+      let site = from;
+      let time = sentAt;
       for (const { fibre, forward, enter, exit } of route) {
         const [a, b] = fibres[fibre]!;
         expect([enter, site]).toEqual([time, forward ? a : b]);
-        [site, time] = [forward ? b : a, exit];
+        site = forward ? b : a;
+        time = exit;
       }
       expect([time, site]).toEqual([dueAt, to]);
       if (!death) continue;

@@ -73,7 +73,9 @@ test('a Dynamo message’s size grows with the number of versions or Merkle hash
   const sent = (versions: readonly DynamoVersion[]): number =>
     dynamo.bytes({ kind: 'handoff', versions });
   const empty = sent([]);
-  const [one, long, known] = [version('a', []), version('abc', []), version('a', [1, 2])];
+  const one = version('a', []);
+  const long = version('abc', []);
+  const known = version('a', [1, 2]);
   // Over 32 bytes, because a version holds at least a key, value, id and timestamp.
   expect(sent([one]) - empty).toBeGreaterThan(32);
   expect(sent([long]) - sent([one])).toBe(2);

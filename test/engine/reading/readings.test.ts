@@ -207,7 +207,8 @@ describe('consistency metrics', () => {
 });
 
 describe('metrics of consistency anomalies', () => {
-  const [cp, ap] = [at(13, island), at(13, { ...island, mode: 'ap' })];
+  const cp = at(13, island);
+  const ap = at(13, { ...island, mode: 'ap' });
 
   test('two payments based on the same version of the balance count as a double spend', () => {
     const pays = (client: string): Run['interventions'][number] => pay(SECOND, client, 400);
@@ -262,7 +263,8 @@ describe('metrics of a double spend: two payments from one balance of 600, made 
       { kind: 'heal', at: 5 * SECOND, fibres },
     ],
   };
-  const [during, after] = [at(4, both), at(30, both)];
+  const during = at(4, both);
+  const after = at(30, both);
   const wallet = { service: 'main', key: 'wallet' };
   const hosts = during.scenario.clients.slice(0, 2).map(({ host }) => host);
 
@@ -288,7 +290,8 @@ describe('metrics that are computed from the replicas’ stored state', () => {
   test('a CRDT update counts as lost when the only replica that has it crashes', () => {
     const run = runOf(MERGING, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
-    const [whole, crashed] = [at(13, run), at(13, { ...run, interventions: [crash] })];
+    const whole = at(13, run);
+    const crashed = at(13, { ...run, interventions: [crash] });
     const lost = (of: Simulation) => valueIn(of)({ measure: 'lostMerges', service: 'likes' });
     const inDelhi = crashed.history.filter(
       (one) => isOk(one) && one.replica === 1 && one.invokedAt >= 10 * SECOND,
@@ -329,7 +332,8 @@ describe('metrics of multi-step payments', () => {
   }
 
   test('a payment blocked by a partition counts as pending until the partition heals, and then as paid', () => {
-    const [during, after] = [at(24, payment()), at(60, payment())];
+    const during = at(24, payment());
+    const after = at(60, payment());
     const readings: Reading[] = [
       { measure: 'inProgress' },
       { measure: 'pending' },
@@ -349,7 +353,8 @@ describe('metrics of multi-step payments', () => {
   });
 
   test('money counts as in transit until the payee is credited', () => {
-    const [during, after] = [at(24, payment()), at(60, payment())];
+    const during = at(24, payment());
+    const after = at(60, payment());
     expect([during, after].map((run) => valueIn(run)({ measure: 'moneyInTransit' }))).toEqual([
       300, 0,
     ]);

@@ -34,7 +34,7 @@ describe('metrics computed from the sequence of values that each client reads', 
 
   test('`longestUnchanged` is the longest time from the first read of a value to the first read of the next value', () => {
     const changes = reads.filter((_, i) => values[i] !== values[i - 1]);
-    const gaps = changes.slice(1).map((one, i) => one.finishedAt - changes[i]!.finishedAt);
+    const gaps = changes.slice(1).map((change, i) => change.finishedAt - changes[i]!.finishedAt);
     expect(evaluate({ measure: 'longestUnchanged', client }, run).value).toBe(
       Math.max(...gaps) / 1000,
     );
@@ -47,7 +47,7 @@ describe('metrics computed from the sequence of values that each client reads', 
         run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)
           ?.invokedAt ?? 0;
       const ages = reads
-        .map((one, i) => one.finishedAt - writtenAt(values[i]!))
+        .map((read, i) => read.finishedAt - writtenAt(values[i]!))
         .sort((a, b) => a - b);
       const { value } = evaluate({ measure: 'valueAge', percentile, client }, run);
       // Allow 1 ms of error, because a write stores its time in whole milliseconds.

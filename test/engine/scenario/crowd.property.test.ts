@@ -52,7 +52,8 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
         createSimulation(run, { recorder }).runUntil(4_000_000);
         return drawn;
       };
-      const [alone, among] = [randomDraws(0), randomDraws(12)];
+      const alone = randomDraws(0);
+      const among = randomDraws(12);
       expect(among.size).toBeGreaterThan(alone.size * 1.5);
       for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
       // The two existing clients must still make all the same random draws for their access latency.

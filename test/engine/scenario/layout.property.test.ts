@@ -11,7 +11,9 @@ import { PLACES, drawnCounts, onLayout } from '../layouts.ts';
 import { SECOND, simulated, valueOf } from '../runs.ts';
 import { sized } from '../../tiers.ts';
 
-const [CUT, SETTLED, END] = [2 * SECOND, 7 * SECOND, 10 * SECOND];
+const CUT = 2 * SECOND;
+const SETTLED = 7 * SECOND;
+const END = 10 * SECOND;
 
 const cases = fc.constantFrom('mumbai', 'india').chain((scenario) =>
   fc.record({

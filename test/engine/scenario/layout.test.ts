@@ -7,7 +7,8 @@ import { command } from '../../cli/command.ts';
 import { PLACES, onLayout } from '../layouts.ts';
 import { ISLAND, SECOND, outage, resolved, runOf, simulated, valueOf } from '../runs.ts';
 
-const [at, END] = [2 * SECOND, 5 * SECOND];
+const at = 2 * SECOND;
+const END = 5 * SECOND;
 const cut = { kind: 'cut', at, fibres: ISLAND };
 const crash = (host) => ({ kind: 'crash', at, host });
 const hashOf = (run) => simulated(run, END).traceHash();

@@ -20,7 +20,8 @@ function ended(simulation: Simulation, end = END): string {
 
 describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
   test('two simulations of the same run have the same hash at every second', () => {
-    const [first, second] = [createSimulation(crowd(mode, 3)), createSimulation(crowd(mode, 3))];
+    const first = createSimulation(crowd(mode, 3));
+    const second = createSimulation(crowd(mode, 3));
     for (let at = SECOND; at <= END; at += SECOND) {
       expect(ended(first, at)).toBe(ended(second, at));
     }

@@ -94,14 +94,15 @@ const idOf = ({ scenario }: Simulation, replica) => scenario.hosts[replica.host]
 
 function leaderIn(simulation: Simulation): string | undefined {
   const factsOf = (replica) => replica.state && replica.protocol.facts(replica.state);
-  const claims = simulation.replicas.filter((one) => factsOf(one)?.role === 'leader');
+  const claims = simulation.replicas.filter((replica) => factsOf(replica)?.role === 'leader');
   const latest = claims.toSorted((a, b) => factsOf(b).term - factsOf(a).term)[0];
   return latest && idOf(simulation, latest);
 }
 
 /** The stops that Asha's latest payment has passed, from the replicas' logs and values and the replies on their way. */
 function stopsPassed(run: Run, time: number, paidAt: number): string[] {
-  const [holders, replies] = [new Set<number>(), new Set<number>()];
+  const holders = new Set<number>();
+  const replies = new Set<number>();
   let isStarted = false;
   const simulation = createSimulation(run, {
     observers: (replicas) => [
@@ -143,11 +144,12 @@ function checkMeanings(replay: Run, end: number, met: Set<string>): void {
   for (const [index, { meant = {}, ...listed }] of replay.interventions.entries()) {
     const hit = hits.find((one) => one.index === index);
     const { at } = hit ?? listed;
-    const [before, misses] = [simulated(replay, at - 1), hit?.misses ?? []];
+    const before = simulated(replay, at - 1);
+    const misses = hit?.misses ?? [];
     const leader = leaderIn(before);
     if (meant.leaderOf && leader) {
       const now = simulated(replay, at);
-      expect(now.replicas.find((one) => idOf(now, one) === leader)).toMatchObject(
+      expect(now.replicas.find((replica) => idOf(now, replica) === leader)).toMatchObject(
         listed.kind === 'crash' ? { up: false } : { paused: true },
       );
       met.add(leader === listed.host ? 'same leader' : 'leader followed');

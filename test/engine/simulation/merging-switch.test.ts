@@ -37,7 +37,7 @@ function started(
   const scenario: Scenario = {
     ...merging,
     services: { [service]: merging.services[service]! },
-    clients: merging.clients.filter((one) => one.service === service && !one.workload),
+    clients: merging.clients.filter((client) => client.service === service && !client.workload),
     timeline: [],
   };
   return simulationOf({ scenario, mode, settings, seed });
@@ -57,7 +57,8 @@ test.each([1, 2, 3, 4, 5, 6])(
     run.replay(act(ms(4500), 'meera', 'page', 'write', 'Diwali: '));
     run.runUntil(ms(6000));
     const leader = hosts.findIndex((_, slot) => run.facts(slot)?.role === 'leader');
-    const [alone, other] = [FRIENDS[leader]!, FRIENDS[(leader + 1) % 3]!];
+    const alone = FRIENDS[leader]!;
+    const other = FRIENDS[(leader + 1) % 3]!;
     run.replay({ kind: 'cut', at: ms(6001), fibres: AROUND[leader]! });
     run.replay(act(ms(6100), alone, 'list', 'add', 'sweets'));
     run.replay(act(ms(7500), alone, 'page', 'write', 'laddoos '));
@@ -76,7 +77,8 @@ test.each([1, 2, 3, 4, 5, 6])(
     run.replay(to(ms(14_001), 'ap'));
     run.replay({ kind: 'heal', at: ms(16_000), fibres: AROUND[leader]! });
     run.runUntil(ms(20_000));
-    const [list, page] = [shown(run, 'list')[0]!, shown(run, 'page')[0]!];
+    const list = shown(run, 'list')[0]!;
+    const page = shown(run, 'page')[0]!;
     expect(list.split('\n')).toEqual(expect.arrayContaining(['diyas', 'lamps']));
     expect(page.replace('laddoos ', '')).toBe('Diwali: flowers ');
     expect([shown(run, 'list'), shown(run, 'page')]).toEqual([list, page].map(everywhere));
@@ -90,7 +92,8 @@ test.each([1, 2, 3])(
     const run = started('shared', 'cp', seed);
     run.runUntil(ms(5000));
     const leader = hosts.findIndex((_, slot) => run.facts(slot)?.role === 'leader');
-    const [alone, other] = [FRIENDS[leader]!, FRIENDS[(leader + 1) % 3]!];
+    const alone = FRIENDS[leader]!;
+    const other = FRIENDS[(leader + 1) % 3]!;
     run.replay({ kind: 'cut', at: ms(5001), fibres: AROUND[leader]! });
     run.replay(act(ms(5100), alone, 'list', 'add', 'sweets'));
     run.replay(to(ms(7000), 'ap'));

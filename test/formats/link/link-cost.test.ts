@@ -76,7 +76,8 @@ function decoded(text: string): LinkContent {
 }
 
 test('decoding a share link does not revalidate a scenario for each run that uses it', () => {
-  const [alone, many] = [longLink('alone', false), longLink('many', true)];
+  const alone = longLink('alone', false);
+  const many = longLink('many', true);
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));
   expect(one.times).toBeGreaterThan(0);

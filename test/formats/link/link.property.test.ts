@@ -199,7 +199,7 @@ test('operations and their fields keep the positions by which links name them: a
   const operations = Object.entries<Kind>(KINDS).flatMap(([kind, { acts = [] }]) =>
     acts.map(
       ({ name, fields }, at) =>
-        `${kind} ${at}: ${name}(${fields.map((one) => one.name).join(', ')})`,
+        `${kind} ${at}: ${name}(${fields.map((field) => field.name).join(', ')})`,
     ),
   );
   expect(operations.toSorted()).toMatchInlineSnapshot(`
@@ -311,7 +311,10 @@ describe('share links from earlier releases', () => {
       const { compare: comparedRuns = [], ...recorded } = JSON.parse(
         readFileSync(new URL(name.replace('.link', '.json'), folder), 'utf8'),
       );
-      const branches = recorded.branches?.map((one) => ({ ...one, run: migratedRun(one.run) }));
+      const branches = recorded.branches?.map((branch) => ({
+        ...branch,
+        run: migratedRun(branch.run),
+      }));
       expect(decodeLink(fragment)).toEqual({
         ok: true,
         value: {

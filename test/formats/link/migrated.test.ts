@@ -63,7 +63,8 @@ test.each<[string, Partial<Run>, object]>([
   'an obsolete data type is migrated in a run from an older engine, but rejected in a current run: %s',
   (_, written, stock) => {
     const run = old(written);
-    const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
+    const link = decodeLink(asLink(run));
+    const file = readRunFile(JSON.stringify(run));
     const stored = openSaved(run);
     for (const opened of [link.ok && link.value, file.ok && file.file, stored]) {
       expect(opened && stockOf(opened.run)).toEqual(stock);

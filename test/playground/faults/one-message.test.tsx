@@ -17,7 +17,9 @@ const request: FlightFilter = ({ messageClass, relayed }) => messageClass === 'r
 const passedOn: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && relayed;
 
 const flying = (harness: AppHarness, which: FlightFilter): FlightFrame | undefined =>
-  harness.app.frame()?.flights.find((one) => one.serves !== 0 && !one.isDropped && which(one));
+  harness.app
+    .frame()
+    ?.flights.find((flight) => flight.serves !== 0 && !flight.isDropped && which(flight));
 
 async function onMap(
   which: FlightFilter,
@@ -111,7 +113,8 @@ test('a held message is listed under “Active faults” and can be released the
   const panel = await ui.openPanel('break', 'Faults');
   act(() => ui.actions.pay('asha', 400));
   ui.until(() => flying(ui.harness, request) !== undefined);
-  const [flight, frame] = [flying(ui.harness, request)!, ui.harness.app.frame()!];
+  const flight = flying(ui.harness, request)!;
+  const frame = ui.harness.app.frame()!;
   act(() => ui.actions.intervene(messageIntervention('hold', flight, frame, ui.state().scenario)));
   await ui.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
   click('Held back: Asha’s request: Release it', get.region('Active faults', panel));

@@ -19,7 +19,8 @@ test.each([
   ['CRLF', (text: string) => text.replaceAll('\n', '\r\n')],
   ['UTF-16', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
 ])('a backup saved again with %s restores the same items', async (_, saveAgain) => {
-  const [from, to] = [filledLibrary(), emptyLibrary()];
+  const from = filledLibrary();
+  const to = emptyLibrary();
   const file = new Blob([saveAgain(backupText(appOf(from)))]);
   expect(await isBackup(file)).toBe(true);
   expect(await restoreBackup(appOf(to), file)).toEqual({ added: 2, known: 0, damaged: [] });
@@ -50,7 +51,8 @@ test('damaged items are named by their position, and the others are restored', a
 });
 
 test('a backup that is cut short or newer is refused, and adds nothing', async () => {
-  const [work, text] = [emptyLibrary(), backupText(appOf(filledLibrary()))];
+  const work = emptyLibrary();
+  const text = backupText(appOf(filledLibrary()));
   for (const damaged of [text.slice(0, -20), text.replace('"version": 1', '"version": 2')])
     expect(await restoreBackup(appOf(work), new Blob([damaged]))).toBeNull();
   expect(work.list()).toEqual([]);

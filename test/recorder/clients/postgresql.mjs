@@ -7,7 +7,8 @@ const poolAt = (host) =>
   new Pool({ host, user: 'postgres', ...options }).on('error', (error) =>
     console.error(new Date(), error.message),
   );
-let [writer, reader] = [poolAt(primary), poolAt(near)];
+let writer = poolAt(primary);
+let reader = poolAt(near);
 const read = async (pool) =>
   (await pool.query('SELECT number FROM numbers')).rows.map(({ number }) => number);
 

@@ -16,7 +16,8 @@ import { runOf } from '../../ui/shell/runs.ts';
 beforeAll(loadSandbox);
 
 const { id: challenge, starter, solution } = CHALLENGES[0];
-const [A, B] = [`// A\n${solution}`, `// B\n${solution}`];
+const A = `// A\n${solution}`;
+const B = `// B\n${solution}`;
 
 function open() {
   const { app } = openAppHarness();

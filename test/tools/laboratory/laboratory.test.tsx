@@ -23,7 +23,7 @@ const open = (title: string): void => void fireEvent.click(screen.getByText(titl
 it('each published result in the experiments panel has a complete, unique label in every language', async () => {
   for (const { id } of LANGUAGE_CHOICES) {
     const words = await loadLaboratory(id);
-    expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((one) => one.id));
+    expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((experiment) => experiment.id));
     for (const { published } of EXPERIMENTS) {
       const output = published.map((row) => [
         subjectText(words, row),

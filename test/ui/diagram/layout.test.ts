@@ -30,10 +30,10 @@ function overlapsIn({ labels, acrossOf, length }) {
     Math.abs(acrossOf(a.lane) - acrossOf(b.lane)) + 0.02 < (a.breadth + b.breadth) / 2;
   return labels
     .filter(
-      (one, at) =>
-        one.start < -0.02 ||
-        one.start + one.length > length + 0.02 ||
-        labels.slice(0, at).some((other) => meet(one, other)),
+      (label, at) =>
+        label.start < -0.02 ||
+        label.start + label.length > length + 0.02 ||
+        labels.slice(0, at).some((other) => meet(label, other)),
     )
     .map(({ chips }) => chips[0].text);
 }

@@ -52,7 +52,8 @@ it('the blockchain view shows each side of a partition as a separate fork from t
 
 it('after a partition heals, the blockchain view shows the losing fork as discarded for a while', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
-  const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
+  const before = lanesAt(70, [], payments);
+  const after = lanesAt(73, [], payments);
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
   expect(after.lanes[0]!.blocks).toEqual(before.lanes[0]!.blocks);
   expect(after.lanes.map(({ blocks }) => blocks.flatMap(({ userClients }) => userClients))).toEqual(

@@ -106,7 +106,8 @@ describe.each([
     'in mode %s its totals match the CLI’s, and one sentence tells what mode %s would do',
     async (mode, other) => {
       const ui = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
-      const [ours, theirs] = [await inFault(ui), await inFault(ui, '--mode', other)];
+      const ours = await inFault(ui);
+      const theirs = await inFault(ui, '--mode', other);
       const [large, small] = sidesIn(ours).map(({ name }) => name);
       expect(shares()).toEqual([
         expect.stringMatching(`^${large} ${mode === 'tunable' ? '9\\d' : 100} %$`),
@@ -311,7 +312,8 @@ test('latency matches the CLI’s p50 and p99, and opens exactly the answers tha
   expect(plain(latency)).toBe(`p50 ${millis(latencyMs.p50)}, p99 ${millis(latencyMs.p99)}`);
   fireEvent.click(latency);
   await listedRequests(ui);
-  const [list, details] = [screen.getByRole('grid'), get.region('Selected request')];
+  const list = screen.getByRole('grid');
+  const details = get.region('Selected request');
   expect(list).toHaveAttribute('aria-rowcount', String(availability.answered + 1));
   const times = Array.from({ length: availability.answered }, (_, index) => {
     fireEvent.keyDown(list, { key: index === 0 ? 'Home' : 'ArrowDown' });

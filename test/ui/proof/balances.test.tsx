@@ -15,7 +15,8 @@ import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { EN, HI, HI_LATN, check, ms, pay, runOf, simulated } from '../shell/runs.ts';
 import { sized } from '../../tiers.ts';
 
-const [CUT_AT, REPAIR_AT] = [ms(3000), ms(9000)];
+const CUT_AT = ms(3000);
+const REPAIR_AT = ms(9000);
 const losingCut = (fibres: string[]): Intervention[] => [
   { kind: 'cut', at: ms(600), fibres },
   pay(ms(700), 'asha', 20),
@@ -68,10 +69,8 @@ function expectSums(text: NonNullable<typeof EN.text.overwrite>, balances: TwoBa
   const [from, ...sum] = printed('.two-balances-end > span');
   const oneWallet = sum.pop();
   const paid = [...container.querySelectorAll('.two-balances-side')].map((side) => {
-    const [own, [left]] = [
-      printed(':scope > :is(b, small)', side),
-      printed('.two-balances-left', side),
-    ];
+    const own = printed(':scope > :is(b, small)', side);
+    const [left] = printed('.two-balances-left', side);
     expect(start! - sumOf(own)).toBe(left);
     if (oneWallet !== undefined)
       expect(left! - sumOf(printed('.two-balances-status', side))).toBe(oneWallet);
@@ -100,10 +99,12 @@ test('the sums of See why add up, during a cut and after its repair', async () =
   await fc.assert(
     fc.property(runs, fc.nat(2), (run, language) => {
       const { words, text: strings } = [EN, HI_LATN, HI][language]!;
-      const [text, simulation] = [strings.overwrite!, simulated(run, CUT_AT)];
+      const text = strings.overwrite!;
+      const simulation = simulated(run, CUT_AT);
       for (const time of [REPAIR_AT - 1, REPAIR_AT + ms(3000)]) {
         simulation.runUntil(time);
-        const [{ scenario, history }, summary] = [simulation, takeSummary(simulation)];
+        const { scenario, history } = simulation;
+        const summary = takeSummary(simulation);
         const state = {
           run,
           scenario,

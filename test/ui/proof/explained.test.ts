@@ -14,7 +14,8 @@ import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { EN, HI, HI_LATN, ISLAND, check, ms, pay, runOf, simulated } from '../shell/runs.ts';
 import { sized } from '../../tiers.ts';
 
-const [CUT_AT, REPAIR_AT] = [ms(3000), ms(7000)];
+const CUT_AT = ms(3000);
+const REPAIR_AT = ms(7000);
 const SETTINGS: readonly (readonly [Mode, read?: number, write?: number])[] = [
   ['ap'],
   ['tunable', 1, 1],
@@ -51,7 +52,7 @@ function stateAt(play: Play, [mode, read, write]: (typeof SETTINGS)[number], tim
     'services.main.read': read,
     'services.main.write': write,
   }).flatMap(([path, value]) => (value ? { path, value } : []));
-  const interventions = acts.filter((one) => one !== false).toSorted((a, b) => a.at - b.at);
+  const interventions = acts.filter((act) => act !== false).toSorted((a, b) => a.at - b.at);
   const simulation = simulated(runOf({ seed, mode, settings, interventions }), time);
   const { run, scenario } = simulation;
   const summary = takeSummary(simulation);

@@ -52,7 +52,9 @@ test.each(sample(withSlots, oneIn(2)))(
     const names = [...Object.keys(broken.slots!), 'belowMode'];
     const slots = Object.fromEntries(names.map((slot) => [slot, Part]));
     await expectTheRestToWork(
-      await renderWith(FEATURES.map((one) => (one === broken ? { ...one, slots } : one))),
+      await renderWith(
+        FEATURES.map((feature) => (feature === broken ? { ...feature, slots } : feature)),
+      ),
     );
   },
 );

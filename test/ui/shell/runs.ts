@@ -35,5 +35,7 @@ export function violationProofs(
   const { scenario, history, run } = simulation;
   const all = evidenceContext(words, scenario, history);
   const interventions = [...scenario.timeline, ...run.interventions];
-  return simulation.measures().violations.map((one) => runProof(text, all, one, interventions));
+  return simulation
+    .measures()
+    .violations.map((violation) => runProof(text, all, violation, interventions));
 }

@@ -19,7 +19,8 @@ import { ticketText } from '../../../src/ui/wording/phone-text.ts';
 import { placesOf } from '../../../src/ui/wording/places.ts';
 import { isFlow } from '../../../src/worker/shared/focus.ts';
 
-const systemNamed = (name: string) => BUILT_IN_SYSTEMS.find((one) => one.scenario.name === name)!;
+const systemNamed = (name: string) =>
+  BUILT_IN_SYSTEMS.find((system) => system.scenario.name === name)!;
 
 /** The page's words for a system, and what its views say of a request. */
 async function wording(name: string, scenario: Scenario, language: Language = 'en') {

@@ -36,5 +36,7 @@ test('Decide and Operate use the scoreboard’s names for requests that failed',
     .filter(([file]) => /text\/(decide|operate)\//.test(file))
     .flatMap(([, catalogue]) => sentencesOf(catalogue));
   expect(sentences.length).toBeGreaterThan(1000);
-  expect(sentences.filter((one) => /unanswered|bina jawab|बिना जवाब/i.test(one))).toEqual([]);
+  expect(sentences.filter((sentence) => /unanswered|bina jawab|बिना जवाब/i.test(sentence))).toEqual(
+    [],
+  );
 });

@@ -30,13 +30,15 @@ test('a toast moves sideways or up by the least distance that clears the labels'
 test('when a toast has no free space to move to, it is placed where it hides the least content', () => {
   const full = [box(0, 0, 700, 300), box(0, 310, 700, 290)];
   const { up } = toastOffset(toast, area, full);
-  const [top, bottom] = [toast.top - up, toast.bottom - up];
+  const top = toast.top - up;
+  const bottom = toast.bottom - up;
   expect(top < 310 && bottom > 300).toBe(true);
 });
 
 test('a toast covers text rather than a control, and moves down if it must', () => {
   const atTop = box(0, 0, 360, 40);
-  const [text, control] = [box(0, 50, 360, 590), box(320, 10, 24, 24)];
+  const text = box(0, 50, 360, 590);
+  const control = box(320, 10, 24, 24);
   const { up } = toastOffset(atTop, box(0, 0, 360, 640), [text], [control]);
   expect(atTop.top - up).toBeGreaterThan(control.bottom);
 });

@@ -19,7 +19,7 @@ const sheetOf = (name: string) => screen.findByRole('region', { name: `What ${na
 const answered = (ui: RenderedApp, client: string): void =>
   ui.until(
     ({ summary }) =>
-      summary.phones.find((one) => one.client === client)?.lastOperation?.outcome === 'ok',
+      summary.phones.find((phone) => phone.client === client)?.lastOperation?.outcome === 'ok',
   );
 const signs = ({ state }: RenderedApp) =>
   state().summary.displayValues?.flatMap((sign) => (sign ? [sign.items.join('\n')] : []));
@@ -34,7 +34,8 @@ test('a list item removed during a partition is removed on all replicas after th
   const ui = await lookAt('list');
   const steady = stableMapSummary();
   const empty = steady(ui.state().summary);
-  const [meera, kabir] = [await sheetOf('Meera'), await sheetOf('Kabir')];
+  const meera = await sheetOf('Meera');
+  const kabir = await sheetOf('Kabir');
   send(meera, 'What to add', '  ');
   expect(ui.state().run.interventions).toEqual([]);
   send(meera, 'What to add', 'marigolds, 2 kg');

@@ -341,7 +341,7 @@ test('the double-spend text counts all payments from the same balance, not just 
       ms(8000),
     );
     const evidence = evidenceContext(EN.words, simulation.scenario, simulation.history);
-    return simulation.measures().violations.map((one) => violationText(evidence, one));
+    return simulation.measures().violations.map((violation) => violationText(evidence, violation));
   };
   expect(said(500)).toMatchObject([
     {

@@ -54,7 +54,8 @@ function play(
   };
 }
 
-const [FROM, TO] = [ms(5000), ms(12_000)];
+const FROM = ms(5000);
+const TO = ms(12_000);
 const PARTITION = partition(ISLAND, FROM, TO);
 const ONE_WAY = blockage(
   ['nariman-point', 'bkc', 'andheri', 'vashi'].map((to) => ['worli', to]),

@@ -185,7 +185,7 @@ test('in an ordinary run, a timeout fires a timer early, and a client can give u
   const simulation = createSimulation(firstRun('mumbai'));
   simulation.runUntil(1_000_000);
   const slot = simulation.replicas.findIndex(
-    (one) => simulation.facts(one.slot)?.role === 'follower',
+    (replica) => simulation.facts(replica.slot)?.role === 'follower',
   );
   const host = simulation.scenario.hosts[slot]!.id;
   const at = simulation.now + 1;

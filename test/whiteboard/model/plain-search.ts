@@ -48,7 +48,7 @@ function actionsAfter(
   const when = (condition: unknown, ...actions: BoardAction[]) => (condition ? actions : []);
   return [
     ...clients.flatMap(({ id: client }, at) => {
-      const own = requests.filter((one) => one.client === client);
+      const own = requests.filter((request) => request.client === client);
       const made = simulation.operations.ofClient(at);
       return [
         ...own.slice(made.length, made.length + 1),

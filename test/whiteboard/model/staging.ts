@@ -47,15 +47,19 @@ const ask =
   (client: string, replica?: string, key = usualKey): Press =>
     press({ kind: 'request', client, replica, request: { kind, key } });
 
-export const [read, write] = [ask('check', 'x'), ask('change', 'x')];
-export const [pay, add] = [ask('change', 'wallet'), ask('change', 'counter')];
+export const read = ask('check', 'x');
+export const write = ask('change', 'x');
+export const pay = ask('change', 'wallet');
+export const add = ask('change', 'counter');
 
 /** Delivers the newest message of that purpose from one lane to another. */
 export const deliver =
   (from: string, to: string, purpose?: MessagePurpose, holdsReply = false): Press =>
   (board) => {
     const { messages } = boardOffers(board);
-    const found = messages.findLast((one) => fits(one, { from, to, ...(purpose && { purpose }) }));
+    const found = messages.findLast((message) =>
+      fits(message, { from, to, ...(purpose && { purpose }) }),
+    );
     if (!found) throw new Error(`no ${purpose} from ${from} to ${to} waits`);
     return boardIn(applyAction(board, { kind: 'deliver', message: found.name, holdsReply }));
   };

@@ -160,7 +160,7 @@ describe('a story is staged from the empty board, and gets its verdicts', () => 
   test.each(Object.entries(STORIES))('%s', (_, story) => {
     const board = staged(story.presses);
     const { consistency, requests } = boardVerdicts(board);
-    const clientOf = (id: unknown) => requests.find((one) => one.id === id)?.client;
+    const clientOf = (id: unknown) => requests.find((request) => request.id === id)?.client;
     const { violation, session, lostWrites } = consistency;
     expect(story.presses.length).toBeLessThanOrEqual(story.most ?? 12);
     expect(answersOf(board)).toEqual(story.answers);

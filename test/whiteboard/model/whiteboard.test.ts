@@ -6,7 +6,8 @@ import { deliver, read, set, staged, write } from './staging.ts';
 test.each(['cp', 'ap', 'tunable', 'primary'] as const)(
   'under %s, a board that grows step by step looks as one that is opened anew, and draws each message that has a button',
   (mode) => {
-    const [viewOf, random] = [createBoardViewer(), new SeededRandom(1)];
+    const viewOf = createBoardViewer();
+    const random = new SeededRandom(1);
     let view = viewOf({ source: { settings: { mode }, actions: [] } })[0]!;
     for (let step = 0; step < 15; step++) {
       const { settings, actions, offers } = view;

@@ -36,8 +36,10 @@ test('all but the one that cannot be done are set by their address', () => {
 });
 
 describe('a handed-in board', () => {
-  const [writes, reads] = [write('asha', 'worli'), read('ravi', 'vashi')];
-  const [crash, promote] = [press({ kind: 'crash' }), press({ kind: 'promote' })];
+  const writes = write('asha', 'worli');
+  const reads = read('ravi', 'vashi');
+  const crash = press({ kind: 'crash' });
+  const promote = press({ kind: 'promote' });
   test.each<[string, PuzzleId, Press[], string]>([
     ['without steps', 'stale-read', [], 'untouched'],
     ['with a fresh read', 'stale-read', [writes, all, reads], 'goalMissed'],

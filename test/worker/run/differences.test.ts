@@ -14,14 +14,16 @@ import {
 } from '../../playground/opening/opening-run.ts';
 
 function fateIn({ operations, lostWriteIds }: HistoryPrefix, of: OperationRecord): ComparedOutcome {
-  for (const one of operations) {
+  for (const operation of operations) {
     const asked =
-      one.client === of.client &&
-      one.invokedAt === of.invokedAt &&
-      one.op.f === of.op.f &&
-      JSON.stringify(one.op) === JSON.stringify(of.op);
+      operation.client === of.client &&
+      operation.invokedAt === of.invokedAt &&
+      operation.op.f === of.op.f &&
+      JSON.stringify(operation.op) === JSON.stringify(of.op);
     if (asked)
-      return one.outcome === 'ok' && lostWriteIds.has(one.id) ? 'lost' : (one.outcome ?? 'open');
+      return operation.outcome === 'ok' && lostWriteIds.has(operation.id)
+        ? 'lost'
+        : (operation.outcome ?? 'open');
   }
   return 'absent';
 }
@@ -102,10 +104,8 @@ test('the operations whose outcomes differ between two runs match those found by
     ...crowd,
     interventions: [{ kind: 'heal', at, fibres: ISLAND }],
   });
-  const [late, early] = [
-    simulated(healed(12_000_000), 14_000_000),
-    simulated(healed(11_800_000), 14_000_000),
-  ];
+  const late = simulated(healed(12_000_000), 14_000_000);
+  const early = simulated(healed(11_800_000), 14_000_000);
   const sides = [late, early].map((simulation): HistoryPrefix => ({
     operations: simulation.history,
     lostWriteIds: new Set(simulation.measures().lostWrites.map(({ version }) => version)),

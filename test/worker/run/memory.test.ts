@@ -20,7 +20,8 @@ const RUN = runOf({
 const sliceAt = (time: number, run = RUN) => takeSummary(simulated(run, time));
 
 test('operation records received from the worker keep their values, and share one copy of each repeated sub-object', () => {
-  const [sender, receiver] = [new SummarySender(), new SummaryReceiver()];
+  const sender = new SummarySender();
+  const receiver = new SummaryReceiver();
   receiver.unpack(structuredClone(sender.pack(sliceAt(ms(3000)), RUN)));
   const summary = sliceAt(ms(4000));
   const arrived = receiver.unpack(structuredClone(sender.pack(summary, RUN))).operations;
@@ -39,7 +40,8 @@ test('violations and lost writes are transferred from the worker to the main thr
 });
 
 test('after re-simulating the same run, only new operation records are sent to the main thread', () => {
-  const [sender, receiver] = [new SummarySender(), new SummaryReceiver()];
+  const sender = new SummarySender();
+  const receiver = new SummaryReceiver();
   const early = sliceAt(ms(3000));
   receiver.unpack(sender.pack(early, RUN));
   const later = sliceAt(ms(3500));

@@ -32,7 +32,7 @@ function at(scenario: Scenario, seconds: number, key: string, interventions: Int
   const { phones } = takeSummary(simulation, shown);
   const { replicas } = takePicture(simulation, shown);
   return {
-    phone: (client: string) => phones.find((one) => one.client === client)!,
+    phone: (client: string) => phones.find((phone) => phone.client === client)!,
     stale: replicas.filter(({ value }) => value !== null).map(({ stale }) => stale),
   };
 }

@@ -57,7 +57,9 @@ function searched(run: Run, from: number, stride: Stride = 'fault', back = 0): S
   while (host.simulateAhead(8)) if (wall > 1e6) throw new Error('never ahead');
   const answers: RunQueryResult[] = [];
   const scholar = new QueryRunner(host, ports, (answer) => answers.push(answer));
-  let [simulated, longest, total] = [0, 0, 0];
+  let simulated = 0;
+  let longest = 0;
+  let total = 0;
   vi.spyOn(host, 'advance').mockImplementation((simulation, target) => {
     simulated += target - simulation.now;
     if (total + simulated > 300_000_000) throw new Error('never ends');

@@ -37,7 +37,9 @@ test('a lost message is marked where it was lost and reappears only when retrans
   // A heartbeat can trigger the retransmission early, so advance in small steps until it is sent.
   while (again.sentAt >= simulation.now) simulation.runUntil(simulation.now + ms(1));
   const leaves = again.sentAt;
-  const flying = takePicture(simulation).flights.filter((one) => isSame(one) && !one.isDropped);
+  const flying = takePicture(simulation).flights.filter(
+    (flight) => isSame(flight) && !flight.isDropped,
+  );
   expect(flying).toMatchObject([{ id: again.id, fibre }]);
 
   const events = simulation.chronicle.filter(

@@ -38,8 +38,8 @@ function ranked(times: readonly number[], share: number): number | null {
 
 function latency(records: readonly OperationRecord[], read: boolean) {
   const times = records
-    .filter((one) => one.outcome === 'ok' && isRead(one) === read)
-    .map((one) => one.finishedAt - one.invokedAt)
+    .filter((record) => record.outcome === 'ok' && isRead(record) === read)
+    .map((record) => record.finishedAt - record.invokedAt)
     .toSorted((a, b) => a - b);
   const [p50, p90, p99, max] = [0.5, 0.9, 0.99, 1].map((share) => ranked(times, share));
   return { count: times.length, p50, p90, p99, max };
@@ -53,11 +53,11 @@ function staleReads(simulation: Simulation): { reads: number; worst: number } {
   const records = simulation.history;
   const blamed = new Set(simulation.measures().violations.map(({ blame }) => blame));
   const written = new Map<string, OperationRecord[]>();
-  for (const one of records) {
-    if (one.outcome !== 'ok' || isRead(one)) continue;
-    written.set(one.op.key, [...(written.get(one.op.key) ?? []), one]);
+  for (const record of records) {
+    if (record.outcome !== 'ok' || isRead(record)) continue;
+    written.set(record.op.key, [...(written.get(record.op.key) ?? []), record]);
   }
-  const byId = new Map(records.map((one) => [one.id, one]));
+  const byId = new Map(records.map((record) => [record.id, record]));
   let reads = 0;
   let worst = 0;
   for (const read of records) {

@@ -43,8 +43,8 @@ describe('when the page displays the second of two services', () => {
   });
 
   test('the inspector has the replicas of both services, even if the run is paused', () => {
-    const clients = scenario.clients.map((one) =>
-      one.id === 'zoya' ? { ...one, host: hosts[0]! } : one,
+    const clients = scenario.clients.map((client) =>
+      client.id === 'zoya' ? { ...client, host: hosts[0]! } : client,
     );
     const run = runOf({ scenario: { ...withSavings({ hosts, mode: 'ap' }), clients } });
     let wallMs = 0;
@@ -52,7 +52,7 @@ describe('when the page displays the second of two services', () => {
     const inspected = () => {
       wallMs += 1000;
       const { replicas = [] } = host.frame(0, Infinity).inspection ?? {};
-      return replicas.map((one) => [one.host, one.inspection?.protocol]);
+      return replicas.map((replica) => [replica.host, replica.inspection?.protocol]);
     };
     host.subscribeInspector(true);
     expect(inspected()).toEqual([

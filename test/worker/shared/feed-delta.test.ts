@@ -132,7 +132,8 @@ describe('the worker’s updates for the event log and inspector panels', () => 
 });
 
 test('opening the event log and inspector does not change the run', () => {
-  const [open, alone] = [watched(runWith('ap')), hostOf(runWith('ap'), clockOf(250))];
+  const open = watched(runWith('ap'));
+  const alone = hostOf(runWith('ap'), clockOf(250));
   open.subscribeInspector(true);
   for (const time of TIMES) open.frame(time, Infinity);
   expect(open.frame(3_900_000, Infinity).packedFrame[1]).toBe(
@@ -143,7 +144,8 @@ test('opening the event log and inspector does not change the run', () => {
 
 test('the main thread reconstructs the event log from deltas after any sequence of seeks', async () => {
   const host = watched(runWith('ap'));
-  const [sender, receiver] = [new FeedSender(), new FeedReceiver()];
+  const sender = new FeedSender();
+  const receiver = new FeedReceiver();
   await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 4_000_000 }), { maxLength: 6 }), (looks) => {
       for (const time of looks) {

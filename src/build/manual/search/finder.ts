@@ -17,7 +17,8 @@ function excerptOf(text: string, phrase: RegExp, terms: readonly string[]): Hit[
   const match =
     phrase.exec(text) ??
     [...text.matchAll(WORD)].find(([word]) => terms.includes(word.toLowerCase()));
-  const [start, word] = [match?.index ?? 0, match?.[0] ?? ''];
+  const start = match?.index ?? 0;
+  const word = match?.[0] ?? '';
   const end = start + word.length;
   const before = text.slice(Math.max(0, start - BEFORE), start);
   const after = text.slice(end, end + AFTER);

@@ -206,7 +206,7 @@ export class SearchIndex {
     const listed = step
       ? distinct(scored.toSpliced(FITTING_STEP_PLACE - 1, 0, step.document))
       : scored;
-    const others = listed.filter(({ key }) => databases.every((one) => one.key !== key));
+    const others = listed.filter(({ key }) => databases.every((database) => database.key !== key));
     const ahead = others.slice(0, Math.max(1, NAMED_DATABASE_PLACE - distinct(databases).length));
     const first = listed.filter((one) => ahead.includes(one) || !others.includes(one));
     const isCovered =
@@ -240,7 +240,7 @@ export class SearchIndex {
     const scoreOf = (one: Document): number =>
       (scores.get(one) ?? 0) + (explanations.get(one.key) ?? 0) * scorePerSign;
     return this.documents
-      .filter((one) => scoreOf(one) > 0)
+      .filter((document) => scoreOf(document) > 0)
       .toSorted((a, b) => scoreOf(b) - scoreOf(a) || byKey(a, b));
   }
 }

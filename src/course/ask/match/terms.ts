@@ -74,10 +74,9 @@ export const CONCEPT_WORDS = CONCEPT_PHRASES.flatMap(([phrase]) => wordsOf(phras
 
 /** By their stems. A stop phrase has the term ''. */
 const PHRASES = new Map(
-  [...CONCEPT_PHRASES, ...STOP_PHRASES.map((one) => [one, ''] as const)].map(([phrase, term]) => [
-    stemsOf(phrase).join(' '),
-    term,
-  ]),
+  [...CONCEPT_PHRASES, ...STOP_PHRASES.map((phrase) => [phrase, ''] as const)].map(
+    ([phrase, term]) => [stemsOf(phrase).join(' '), term],
+  ),
 );
 const LONGEST_PHRASE = 5;
 const PHRASE_STARTS = new Set([...PHRASES.keys()].map((phrase) => phrase.split(' ')[0]));
@@ -89,7 +88,8 @@ const EXACT_STOP_WORDS = new Set(wordsOf(STOP_WORDS));
 const NEGATING = new Set(wordsOf(NEGATIONS));
 /** In words, as in “cannot replicate to the majority”. */
 const NEGATION_REACH = 4;
-const [QUORUM, MINORITY] = [termOfConcept('quorum'), termOfConcept('minority')];
+const QUORUM = termOfConcept('quorum');
+const MINORITY = termOfConcept('minority');
 
 export function termsIn(words: readonly string[]): string[] {
   const stems = words.map(stemOf);
@@ -104,7 +104,7 @@ export function termsIn(words: readonly string[]): string[] {
     if (term && (length > 1 || !EXACT_STOP_WORDS.has(words[at]!))) terms.push(term);
     if (
       term === QUORUM &&
-      words.slice(Math.max(0, at - NEGATION_REACH), at).some((one) => NEGATING.has(one))
+      words.slice(Math.max(0, at - NEGATION_REACH), at).some((word) => NEGATING.has(word))
     )
       terms.push(MINORITY);
     at += length;

@@ -242,7 +242,7 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson 
     } = scenes[number - 1]!;
     const mechanism = lesson.steps
       .slice(0, number)
-      .findLast((one) => 'mechanism' in one)?.mechanism;
+      .findLast((step) => 'mechanism' in step)?.mechanism;
     return {
       caption: caption!,
       // The steps that are left out have acted too, so each step brings its whole run.

@@ -88,7 +88,8 @@ export const answerOf = (lessonId: string): Answer | undefined =>
 const lessons = new Map<Answer, Lesson>();
 
 export function lessonOfAnswer(one: Answer): Lesson {
-  const [id, scene] = [lessonIdOf(one), sceneNamed(one)];
+  const id = lessonIdOf(one);
+  const scene = sceneNamed(one);
   if (!lessons.has(one))
     lessons.set(one, 'picks' in scene ? lessonOfExcerpt(id, scene) : lessonOfScript(id, scene));
   return lessons.get(one)!;

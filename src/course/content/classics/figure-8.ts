@@ -55,7 +55,8 @@ const between =
     kind,
     pairs: to.map((host) => [from, host]),
   });
-const [block, unblock] = [between('block'), between('unblock')];
+const block = between('block');
+const unblock = between('unblock');
 
 export const figure8: Lesson = {
   version: 1,

@@ -33,7 +33,11 @@ function inRow(name: string, hosts: string[], cables: readonly number[], access:
   return {
     ...scenarioOn(name, sitesOf(hosts), fibres),
     services: { main: { ...WALLET, hosts, raft, dynamo: QUIET_DYNAMO } },
-    clients: mumbai.clients.map((one) => ({ ...one, access: constant(access), deadline: TIMEOUT })),
+    clients: mumbai.clients.map((client) => ({
+      ...client,
+      access: constant(access),
+      deadline: TIMEOUT,
+    })),
   };
 }
 

@@ -110,7 +110,8 @@ export const sunny: Lesson = {
   ],
 };
 
-const [WRITE, READ] = ['services.main.write', 'services.main.read'];
+const WRITE = 'services.main.write';
+const READ = 'services.main.read';
 const levels = (write: number, read: number) => [
   { path: WRITE, value: write },
   { path: READ, value: read },

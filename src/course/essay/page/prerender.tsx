@@ -52,7 +52,8 @@ const ports: FigurePorts = {
 };
 
 async function settle(box: Element, address: string): Promise<void> {
-  let [before, quiet] = ['', 0];
+  let before = '';
+  let quiet = 0;
   for (let frame = 0; quiet < QUIET_FRAMES; frame++) {
     if (frame > MOST_FRAMES) throw new Error(`no picture of ${address}: ${box.textContent}`);
     for (const tick of ticks) tick(16);
@@ -123,7 +124,7 @@ function dialStills(host: FigureHost, id: DialId) {
   return [...new Set([DIALS[id].printed, 0])].map((stop) => (
     <div key={stop} className={stop === 0 ? 'essay-still' : 'essay-printed'}>
       <div className="run-figure">
-        <MeasuredDial {...{ host, id, stop, table }} isPrinted={stop > 0} />
+        <MeasuredDial host={host} id={id} stop={stop} table={table} isPrinted={stop > 0} />
       </div>
     </div>
   ));
@@ -139,7 +140,8 @@ async function pageOf(language: Language) {
     else stills.set(id, await mapStills(host, figure.address));
   const body = renderToStaticMarkup(
     <EssayPage
-      {...{ text, language }}
+      text={text}
+      language={language}
       words={host.words}
       renderFigure={(figure, id) => (
         <>

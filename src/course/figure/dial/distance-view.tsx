@@ -13,7 +13,8 @@ const COSTS = ['wait', 'stale'] as const;
 
 /** Asha reads at the last moment that could be stale, so her read's time gives the window if the checker blames it. */
 function costsOf(result: DialResult) {
-  const [payment, read] = [requestOf(result, 'ravi'), requestOf(result, 'asha')];
+  const payment = requestOf(result, 'ravi');
+  const read = requestOf(result, 'asha');
   return {
     wait: payment.end - payment.start,
     stale: read.isViolation ? read.start - payment.end : 0,

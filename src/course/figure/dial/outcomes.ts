@@ -8,7 +8,7 @@ import type { DialHost } from './host.ts';
 type Replica = DialResult['replicas'][number];
 
 export const requestOf = ({ requests }: DialResult, client: string): DialRequest =>
-  requests.find((one) => one.client === client)!;
+  requests.find((request) => request.client === client)!;
 
 export const balanceAt = ({ values }: Replica, time = Infinity): number =>
   values.findLast(({ at }) => at <= time)!.balance;
@@ -45,13 +45,13 @@ export const availabilityOf = ({ text }: DialHost, { isAvailable }: DialResult):
 /** Which of CAP's two properties these runs gave up. */
 export function lettersLost({ dialText }: DialHost, results: readonly DialResult[]): Outcome {
   const letters = [
-    ...(results.every((one) => one.isLinearizable) ? [] : ['C']),
-    ...(results.every((one) => one.isAvailable) ? [] : ['A']),
+    ...(results.every((result) => result.isLinearizable) ? [] : ['C']),
+    ...(results.every((result) => result.isAvailable) ? [] : ['A']),
   ].join(', ');
   return letters
     ? { grade: 'bad', text: dialText.loses({ letters }) }
     : {
-        grade: results.every((one) => one.promisesLinearizability) ? 'good' : 'none',
+        grade: results.every((result) => result.promisesLinearizability) ? 'good' : 'none',
         text: 'C, A',
       };
 }

@@ -40,7 +40,8 @@ export function Overlap({ dial }: ViewProps<'overlap'>) {
   const reply = text[read.isViolation ? 'toldStale' : 'told']({ value: replyText(read) });
   const slider = (axis: 'write' | 'read') => (
     <Slider
-      {...{ dial, axis }}
+      dial={dial}
+      axis={axis}
       label={LETTERS[axis]}
       valueText={`${position[axis]}: ${reply}`}
       isReversed={axis === 'read'}

@@ -44,7 +44,7 @@ export function Proof({ dial }: ViewProps<'proof'>) {
         {results.map((result, index) => (
           <div key={index} className="dial-run">
             <b>{text.runs[index]}</b>
-            <Timeline {...{ host, result }} reader={READER} width={15}>
+            <Timeline host={host} result={result} reader={READER} width={15}>
               <div className="dial-known" />
             </Timeline>
             <p>

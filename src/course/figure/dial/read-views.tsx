@@ -27,7 +27,7 @@ function DraggedRead(props: {
   const times = dialAxes(dial.id)['readAt'] as readonly number[];
   return (
     <div className="dial-over-time">
-      <RowNames {...{ host, result }} />
+      <RowNames host={host} result={result} />
       <small className="dial-track-name">{text.ifAsked}</small>
       <Slider
         dial={dial}
@@ -37,7 +37,7 @@ function DraggedRead(props: {
         share={(1000 * (times[0]! + times.at(-1)!)) / span}
         outcome={([one]) => outcomeOf(host, requestOf(one!, read.client))}
       >
-        <Timeline {...{ host, result }}>
+        <Timeline host={host} result={result}>
           <div className="dial-since" style={{ left: percent(announcing.end / span) }}>
             <small>
               {announcing.amount === 0 &&
@@ -72,7 +72,8 @@ export function OneCopy({ dial }: ViewProps<'one-copy'>) {
 export function StaleRead({ dial }: ViewProps<'stale-read'>) {
   const { dialText: text } = dial.host;
   const result = dial.results[0]!;
-  const [payment, read] = [requestOf(result, 'ravi'), requestOf(result, 'asha')];
+  const payment = requestOf(result, 'ravi');
+  const read = requestOf(result, 'asha');
   const order = read.end < payment.start ? 'before' : read.start < payment.end ? 'during' : 'after';
   return (
     <Frame
@@ -89,7 +90,8 @@ export function StaleRead({ dial }: ViewProps<'stale-read'>) {
 export function SecondRead({ dial }: ViewProps<'second-read'>) {
   const text = dial.host.dialText.secondRead;
   const result = dial.results[0]!;
-  const [first, second] = [requestOf(result, 'asha'), requestOf(result, 'meera')];
+  const first = requestOf(result, 'asha');
+  const second = requestOf(result, 'meera');
   const fresh = dial.position.readRepair === 'off' ? 'after' : 'writtenBack';
   const order = second.start < first.end ? 'during' : fresh;
   return (

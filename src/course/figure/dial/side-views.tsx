@@ -28,7 +28,7 @@ function paymentsLine(
   { dialText: { payments: text }, words }: DialHost,
   result: DialResult,
 ): string {
-  const lost = result.requests.find((one) => one.result === 'lost');
+  const lost = result.requests.find((request) => request.result === 'lost');
   const asha = requestOf(result, 'asha');
   if (lost)
     return text.lost({
@@ -74,7 +74,9 @@ export function Payments({ dial }: ViewProps<'payments'>) {
             outcomeOf(host, requestOf(one!, client));
           return (
             <Slider
-              {...{ dial, outcome, tick }}
+              dial={dial}
+              outcome={outcome}
+              tick={tick}
               axis={client}
               label={text.payments.amount({ payer: personName(host.words, client) })}
               valueText={`${tick(position[client])}: ${outcome(dial.results).text}, ${consistencyOf(host, dial.results[0]!).text}`}
@@ -98,7 +100,8 @@ export function SingleLeader({ dial }: ViewProps<'single-leader'>) {
   });
   return (
     <Frame
-      {...{ dial, line }}
+      dial={dial}
+      line={line}
       verdicts={verdictsOf(dial)}
       controls={
         <Choice

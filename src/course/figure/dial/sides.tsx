@@ -17,7 +17,7 @@ const SIDES = [
 const SCALE = 800;
 
 const confirmedIn = ({ requests }: DialResult) =>
-  requests.filter((one) => one.amount > 0 && one.isConfirmed);
+  requests.filter((request) => request.amount > 0 && request.isConfirmed);
 
 export const paidIn = (result: DialResult): number =>
   confirmedIn(result).reduce((sum, { amount }) => sum + amount, 0);
@@ -66,12 +66,12 @@ export function Sides(props: {
         {result.isPartitioned ? dialText.partition : dialText.repaired}
       </small>
       {SIDES.map(({ side, client, hosts }) => {
-        const replicas = hosts.map((id) => result.replicas.find((one) => one.id === id)!);
+        const replicas = hosts.map((id) => result.replicas.find((replica) => replica.id === id)!);
         const isFollowing =
           result.replicas.some(({ isLeader }) => isLeader) &&
           !replicas.some(({ isLeader }) => isLeader);
         const name = personName(words, client);
-        const requests = result.requests.filter((one) => one.client === client);
+        const requests = result.requests.filter((request) => request.client === client);
         return (
           <div key={side} className="dial-side">
             <p className="dial-board" data-client={client}>

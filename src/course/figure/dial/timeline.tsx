@@ -35,7 +35,8 @@ export const RowNames = (props: Props) => (
 
 function sizeInEm(element: HTMLElement) {
   const em = Number.parseFloat(getComputedStyle(element).fontSize);
-  const [width, height] = [element.offsetWidth / em, element.offsetHeight / em];
+  const width = element.offsetWidth / em;
+  const height = element.offsetHeight / em;
   return width > 0 && height > 0 ? { width, height } : null;
 }
 
@@ -56,8 +57,8 @@ export function Timeline(
   return (
     <div ref={box} className="dial-timeline">
       {props.children}
-      <Plot {...{ context, diagram, layout }} />
-      <Sentences {...{ context, diagram }} />
+      <Plot context={context} diagram={diagram} layout={layout} />
+      <Sentences context={context} diagram={diagram} />
     </div>
   );
 }

@@ -171,7 +171,7 @@ function nameReader(header: Row | null, linkColumn: number) {
   const taken = (): Column[] =>
     isCertain &&
     named.every((at) => used.has(at)) &&
-    choices.filter((one) => used.has(one[0]!)).length < 2
+    choices.filter((choice) => used.has(choice[0]!)).length < 2
       ? []
       : [...used].sort((a, b) => a - b).map((at) => columnAt(header, at));
   return { nameOf, taken };

@@ -10,7 +10,8 @@ const UNPACKED_MAX = 64_000_000;
 const CELLS_MAX = 5_000_000;
 
 function cellCountOf(xml: string): number {
-  let [rows, columns] = [0, 0];
+  let rows = 0;
+  let columns = 0;
   for (const [, letters = '', row] of xml.matchAll(/(?: r=["']|:)([A-Z]{0,9})(\d{1,12})["']/g)) {
     rows = Math.max(rows, Number(row));
     columns = Math.max(

@@ -101,7 +101,12 @@ export function Course({ text, textContext }: CourseProps) {
         {parts.map((part, index) => (
           <li key={part.id} aria-current={part === current ? 'step' : undefined}>
             <Chapter
-              {...{ text, textContext, part, next, titleOfItem, isWeek }}
+              text={text}
+              textContext={textContext}
+              part={part}
+              next={next}
+              titleOfItem={titleOfItem}
+              isWeek={isWeek}
               number={index + 1}
               isOpen={part.id === (linked ?? current)?.id}
             />
@@ -129,7 +134,8 @@ function Chapter(
   const share = useLazy(isShared ? loadShare : null);
   const title = part.id === 'rehearsal' ? text.rehearsal : text.chapters[part.id][0]!;
   const isDone = (item: ChapterItem) => isFinished(app.storage, item);
-  const [done, total] = [part.items.filter(isDone).length, part.items.length];
+  const done = part.items.filter(isDone).length;
+  const total = part.items.length;
   /** Says what an item that has ended still asks of the learner. */
   const leftIn = (item: ChapterItem): string | null => {
     const { kind, id } = item;
@@ -188,7 +194,12 @@ function Chapter(
           </button>
         )}
         {part.aloud?.map((questionId) => (
-          <InterviewQuestion key={questionId} {...{ textContext, questionId }} isInChapter />
+          <InterviewQuestion
+            key={questionId}
+            textContext={textContext}
+            questionId={questionId}
+            isInChapter
+          />
         ))}
         {!isWeek && (
           <LinkButton aria-expanded={isShared} onClick={() => setShared(!isShared)}>

@@ -50,12 +50,14 @@ function Databases({ words }: { readonly words: RecordingWords }) {
       {recording ? (
         <RecordingPage
           key={recording.database + recording.setting}
-          {...{ words, place, recording }}
+          words={words}
+          place={place}
+          recording={recording}
         />
       ) : isWallet ? (
-        <Wallet {...{ words, place }} />
+        <Wallet words={words} place={place} />
       ) : (
-        <Overview {...{ words, place }} />
+        <Overview words={words} place={place} />
       )}
       {isLatest(app.storage, REAL_DATABASES) && <Onward />}
     </LearnPage>
@@ -67,9 +69,10 @@ function Overview({ words, place }: { readonly words: RecordingWords; readonly p
   // A database without a recording shows all its settings at once.
   const opened = place.name.toLowerCase().split('-')[0]!;
   const leader: Side = opened === 'majority' ? opened : 'minority';
-  const shown = RECORDED_SETTINGS.flatMap((one) => recordingOf(one, leader) ?? []);
+  const shown = RECORDED_SETTINGS.flatMap((setting) => recordingOf(setting, leader) ?? []);
   const losers = shown.filter((one) => findingOf(one) === 'lost').map((one) => nameOf(text, one));
-  const [lost, clean] = [losers.length, shown.filter((one) => findingOf(one) === 'none').length];
+  const lost = losers.length;
+  const clean = shown.filter((one) => findingOf(one) === 'none').length;
   const names = list(
     UNRECORDED.map((id) => DATABASES[id].name),
     text.and,
@@ -101,18 +104,20 @@ function Overview({ words, place }: { readonly words: RecordingWords; readonly p
             {linkTerms(text.meanings)}
           </details>
         </div>
-        <LeaderChoice {...{ text, leader }} onChange={place.replace} />
+        <LeaderChoice text={text} leader={leader} onChange={place.replace} />
       </div>
       <div ref={picture}>
         <RecordingsPicture
-          {...{ words, leader }}
+          words={words}
+          leader={leader}
           settings={RECORDED_SETTINGS}
           onOpen={place.visit}
         />
       </div>
       <p>{linkTerms(words.databases.introduction)}</p>
       <Documented
-        {...{ words, opened }}
+        words={words}
+        opened={opened}
         onToggle={(id) => place.replace(id === opened ? '' : id)}
       />
     </>

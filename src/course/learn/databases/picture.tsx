@@ -24,7 +24,7 @@ interface PictureProps {
 
 export function RecordingsPicture(props: PictureProps) {
   const { words, settings, leader } = props;
-  const all = settings.flatMap((one) => recordingOf(one, leader)?.lanes ?? []);
+  const all = settings.flatMap((setting) => recordingOf(setting, leader)?.lanes ?? []);
   return (
     <div className="recorded">
       <div className="recorded-head">
@@ -109,7 +109,7 @@ function Row(
             pair={sideOf(recording, side)}
             faults={recording.lanes.faults}
           />
-          <Shares {...{ words, side }} pair={sideOf(recording, side)} />
+          <Shares words={words} side={side} pair={sideOf(recording, side)} />
         </Fragment>
       ))}
     </li>

@@ -66,12 +66,13 @@ export function RecordingPage(props: RecordingProps) {
         <PresentButton label={text.present} />
         {leader !== 'none' && SIDES.every((side) => recordingOf(recording, side)) && (
           <LeaderChoice
-            {...{ text, leader }}
+            text={text}
+            leader={leader}
             onChange={(side) => place.replace(recordingOf(recording, side)!.id)}
           />
         )}
       </div>
-      <HistoryLanes text={words.lanes} {...{ lanes, sides }} />
+      <HistoryLanes text={words.lanes} lanes={lanes} sides={sides} />
       <p className="recording-headline" data-finding={toneOf(recording)} {...ANNOUNCED}>
         {headlineOf(words, recording)}
       </p>
@@ -159,7 +160,7 @@ function OtherSettings({ words: { text }, place, recording }: RecordingProps) {
   const leader = recording.leader === 'majority' ? 'majority' : 'minority';
   const others = RECORDED_SETTINGS.filter(
     ({ database, setting }) => database === recording.database && setting !== recording.setting,
-  ).flatMap((one) => recordingOf(one, leader) ?? []);
+  ).flatMap((setting) => recordingOf(setting, leader) ?? []);
   if (others.length === 0) return null;
   return (
     <p className="database-note database-sources">

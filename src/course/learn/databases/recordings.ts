@@ -53,7 +53,9 @@ export interface RecordedSetting {
 }
 
 const recordingsOf = ({ database, setting }: RecordedSetting): Recording[] =>
-  RECORDINGS.filter((one) => one.database === database && one.setting === setting);
+  RECORDINGS.filter(
+    (recording) => recording.database === database && recording.setting === setting,
+  );
 
 /** In the order of `DATABASES`. */
 export const RECORDED_SETTINGS: readonly RecordedSetting[] = DATABASE_IDS.flatMap((database) =>
@@ -76,7 +78,7 @@ export const recordingOf = (setting: RecordedSetting, leader: Side): Recording |
 /** An address may leave out the leader's side, or the setting too. It then means the first. */
 export function recordingAt(place: string): Recording | undefined {
   const all = SIDES.flatMap((side) =>
-    RECORDED_SETTINGS.flatMap((one) => recordingOf(one, side) ?? []),
+    RECORDED_SETTINGS.flatMap((setting) => recordingOf(setting, side) ?? []),
   );
   return all.find(({ id }) => `${id}-`.toLowerCase().startsWith(`${place.toLowerCase()}-`));
 }

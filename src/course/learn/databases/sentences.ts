@@ -74,7 +74,8 @@ function causeOf(text: RecordingMessages, recording: Recording): string {
 
 /** Words the least and the most of some figures, as in “36–38 lost writes”. */
 function rangeOf(figures: readonly number[], word: (figure: number) => string): string {
-  const [least, most] = [word(Math.min(...figures)), word(Math.max(...figures))];
+  const least = word(Math.min(...figures));
+  const most = word(Math.max(...figures));
   return least === most ? most : `${least.split(/\s/)[0]}–${most}`;
 }
 

@@ -6,9 +6,9 @@ import { loadRecordingWords } from './text/load.ts';
 /** The rows of each step. A projector has room for about five. */
 export const TALK_ROWS = [
   RECORDED_SETTINGS.filter(
-    (one, at) =>
-      RECORDED_SETTINGS[at - 1]?.database !== one.database &&
-      recordingOf(one, 'minority')?.leader === 'minority',
+    (setting, at) =>
+      RECORDED_SETTINGS[at - 1]?.database !== setting.database &&
+      recordingOf(setting, 'minority')?.leader === 'minority',
   ),
   RECORDED_SETTINGS.filter(({ database }) => database === 'mongodb'),
 ];

@@ -31,7 +31,7 @@ export function BoardFigure({ textContext, lesson }: StepProps) {
   return (
     <figure className="figure" aria-busy={drawn?.step !== step}>
       <figcaption>{lessonTextOf(textContext, lesson, 'setup')}</figcaption>
-      {runs && <SpaceTimeDiagram {...{ context, runs }} grows />}
+      {runs && <SpaceTimeDiagram context={context} runs={runs} grows />}
     </figure>
   );
 }

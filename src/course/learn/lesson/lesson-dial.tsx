@@ -10,7 +10,8 @@ import type { StepProps } from './step.ts';
 /** The step's dial, if it has one. That of the next step is measured meanwhile. */
 export function LessonDial({ lesson, progress: { stepIndex, stepGeneration } }: StepProps) {
   const { dialTables: tables } = useLessons();
-  const [id, next] = [dialAt(lesson, stepIndex), dialAt(lesson, stepIndex + 1)];
+  const id = dialAt(lesson, stepIndex);
+  const next = dialAt(lesson, stepIndex + 1);
   const texts = useLazy((id ?? next) ? loadDialTexts : null);
   const stop = useApp(({ guided }) => guided?.dialStop ?? 0);
   useEffect(() => {
@@ -25,7 +26,8 @@ export function LessonDial({ lesson, progress: { stepIndex, stepGeneration } }: 
           <DialFigure
             key={`${id} ${stepGeneration}`}
             host={{ ...texts, tables, siteUrl }}
-            {...{ id, stop }}
+            id={id}
+            stop={stop}
           />
         )}
       </div>

@@ -44,7 +44,8 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     name: personName(words, id),
     place: placeName(words, clients.find((client) => client.id === id)?.host ?? ''),
   });
-  const [payer, asker] = [about(exercise?.payer), about(exercise?.asker)];
+  const payer = about(exercise?.payer);
+  const asker = about(exercise?.asker);
   const positionOf = ({ confirms, replyValue }: Partial<ProofReplies>): number =>
     judged.findIndex(
       ({ answers }) => answers.confirms === confirms && answers.replyValue === replyValue,
@@ -83,7 +84,8 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     </fieldset>
   );
   const worlds = judged[position]?.worlds;
-  const [triedCount, combinationCount] = [progress.triedAnswerIndexes.length, judged.length];
+  const triedCount = progress.triedAnswerIndexes.length;
+  const combinationCount = judged.length;
   const isOver = combinationCount > 0 && triedCount === combinationCount;
   return (
     <div ref={entry} tabIndex={-1} className="lesson-below lesson-desk">
@@ -98,7 +100,13 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
       <div {...ANNOUNCED}>
         <div className="lesson-worlds" hidden={!exercise}>
           {[messages.pays(payer), messages.paysNot(payer)].map((name, index) => (
-            <WorldButton key={name} {...{ textContext, progress, name }} world={worlds?.[index]} />
+            <WorldButton
+              key={name}
+              textContext={textContext}
+              progress={progress}
+              name={name}
+              world={worlds?.[index]}
+            />
           ))}
         </div>
         <p className="lesson-seeds">

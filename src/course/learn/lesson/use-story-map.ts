@@ -16,7 +16,9 @@ export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void
     const isOpenEnded = exercise && !exercise.solution && exercise.allowed?.length !== 0;
     if (!lesson || isOpenEnded) return undefined;
     const actors = scenes.flatMap(({ run }) =>
-      run.interventions.flatMap((one) => ('client' in one ? one.client : [])),
+      run.interventions.flatMap((intervention) =>
+        'client' in intervention ? intervention.client : [],
+      ),
     );
     const clients = [...new Set([...actors, ...(exercise?.allowed ?? [])])];
     // Where nobody reads or writes, the replicas' values say nothing.

@@ -46,7 +46,7 @@ export function LibraryPage() {
             key={kind}
             kind={kind}
             text={text}
-            entries={entries.filter((one) => one.kind === kind)}
+            entries={entries.filter((entry) => entry.kind === kind)}
           />
         ))}
       </div>
@@ -85,7 +85,7 @@ function Shelf({ kind, text, entries }: ListProps & Pick<LearnEntry, 'kind'>) {
       </summary>
       <Entries text={text} entries={entries.filter(({ topic }) => !topic)} />
       {[...topics].map((topic) => {
-        const inTopic = entries.filter((one) => one.topic === topic);
+        const inTopic = entries.filter((entry) => entry.topic === topic);
         return (
           <details key={topic}>
             <summary>

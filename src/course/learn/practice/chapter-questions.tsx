@@ -37,7 +37,7 @@ export function ChapterQuestions({
   const sitting = useStore(control.store)!;
   const onLeave = (): void => app.actions.openPanel('learn');
   if (sitting.index < sitting.questions.length)
-    return <SittingView {...{ text, sitting, control, onLeave }} />;
+    return <SittingView text={text} sitting={sitting} control={control} onLeave={onLeave} />;
   if (!course) return null;
   const item = practiceItem(chapter.id);
   const missedTwice = sitting.questions.filter(

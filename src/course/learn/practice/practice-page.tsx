@@ -83,11 +83,14 @@ function Practice({ text }: { readonly text: PracticeMessages }) {
   if (chapter) return <ChapterQuestions key={chapter.id} text={text} chapter={chapter} />;
   const isOver = sitting?.index === sitting?.questions.length;
   if (sitting?.isOnScreen && !isOver)
-    return <SittingView {...{ text, sitting, control }} onLeave={() => show(false)} />;
+    return (
+      <SittingView text={text} sitting={sitting} control={control} onLeave={() => show(false)} />
+    );
   const due = dueKinds(app.storage);
   const dueCount = Math.min(SET_SIZE, KINDS.filter((kind) => due.includes(kind)).length);
   const linked = setNumberIn(location.search);
-  const firstDue = typeof linked === 'number' ? undefined : KINDS.find((one) => due.includes(one));
+  const firstDue =
+    typeof linked === 'number' ? undefined : KINDS.find((kind) => due.includes(kind));
   const record = practiceRecordIn(app.storage);
   const asMissed = (ref: QuestionRef) =>
     due.includes(ref.kind) ? onTopic(ref, record[ref.kind]?.topic) : ref;
@@ -170,7 +173,7 @@ function Example({
   const [question] = useState(() => kind && drawQuestion({ kind, seed: 1 }));
   const scene = question ? firstSceneOf(question) : EXAMPLE;
   const playback = usePlayback((created) => created.ask(scene));
-  return <SceneView {...{ text, playback, scene }} open={question?.chooses} />;
+  return <SceneView text={text} playback={playback} scene={scene} open={question?.chooses} />;
 }
 
 function ForClass(props: {

@@ -72,14 +72,23 @@ export function QuestionView(props: {
   };
   const panel = () => {
     if (hasCrashed || (readings && !right)) return <p role="alert">{text.page.failed}</p>;
-    if (!chosen || !played) return <Asking {...{ question, wording }} onChoose={play} />;
+    if (!chosen || !played) return <Asking question={question} wording={wording} onChoose={play} />;
     if (!isJudged || !measured)
       return (
-        <Playing {...{ question, wording, played }} onSkip={() => playback.showEnd(played.scene)} />
+        <Playing
+          question={question}
+          wording={wording}
+          played={played}
+          onSkip={() => playback.showEnd(played.scene)}
+        />
       );
     return (
       <Result
-        {...{ question, wording, chosen, played, right }}
+        question={question}
+        wording={wording}
+        chosen={chosen}
+        played={played}
+        right={right}
         readings={measured[question.options.indexOf(played)]!}
         onPlay={play}
         onNext={sitting.next}
@@ -89,7 +98,8 @@ export function QuestionView(props: {
   return (
     <>
       <SceneView
-        {...{ text, playback }}
+        text={text}
+        playback={playback}
         scene={played?.scene ?? firstSceneOf(question)}
         open={played ? undefined : question.chooses}
       />

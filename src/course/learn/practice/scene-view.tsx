@@ -105,9 +105,9 @@ function plainModel(
         ...(refusers.includes(sign.host) && { statusLight: 'refusing', refusalText }),
       };
     }),
-    clients: model.clients.map((one) => ({
-      ...one,
-      initialLetter: tags.initials[one.client as Person],
+    clients: model.clients.map((client) => ({
+      ...client,
+      initialLetter: tags.initials[client.client as Person],
     })),
     sideLabels: sides.map((side) => ({
       ...side,

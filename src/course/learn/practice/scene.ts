@@ -120,7 +120,8 @@ export const CLOCK_LEAD_MINUTES = 2;
 
 function interventionsOf(scene: Scene): Intervention[] {
   const { layout, crashed = [], fastClock, acts, cutAfter } = scene;
-  const [at, fibres] = [FAULTS_AT, [...layout.cut]];
+  const at = FAULTS_AT;
+  const fibres = [...layout.cut];
   const all: Intervention[] = [];
   for (const { id: client, host: home } of mumbai.clients) {
     const host = layout.hostOf[client as Person];

@@ -41,7 +41,10 @@ export function SittingView({
         </div>
         <QuestionView
           key={index}
-          {...{ text, runner, asked, control }}
+          text={text}
+          runner={runner}
+          asked={asked}
+          control={control}
           chosenId={answers[index]?.option ?? sitting.chosen}
         />
       </div>

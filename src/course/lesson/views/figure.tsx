@@ -36,13 +36,17 @@ export function StepFigureView({
         )}
         {drawing.as === 'bars' && slowed && ` (${slowed})`}
       </figcaption>
-      {drawing.as === 'events' && <Events {...{ textContext, runs }} {...drawing} step={step} />}
-      {drawing.as === 'boxes' && <Boxes {...{ textContext, runs }} {...drawing} />}
-      {drawing.as === 'grid' && <Grid {...{ textContext, runs }} {...drawing} />}
-      {drawing.as === 'bars' && <Bars {...{ textContext, runs, isBuiltIn }} {...drawing} />}
-      {drawing.as === 'tries' && <Tries {...{ textContext, runs }} {...drawing} />}
-      {drawing.as === 'silence' && <Silence {...{ textContext, runs }} {...drawing} />}
-      {drawing.as === 'levels' && <Levels {...{ textContext, runs }} {...drawing} />}
+      {drawing.as === 'events' && (
+        <Events textContext={textContext} runs={runs} {...drawing} step={step} />
+      )}
+      {drawing.as === 'boxes' && <Boxes textContext={textContext} runs={runs} {...drawing} />}
+      {drawing.as === 'grid' && <Grid textContext={textContext} runs={runs} {...drawing} />}
+      {drawing.as === 'bars' && (
+        <Bars textContext={textContext} runs={runs} isBuiltIn={isBuiltIn} {...drawing} />
+      )}
+      {drawing.as === 'tries' && <Tries textContext={textContext} runs={runs} {...drawing} />}
+      {drawing.as === 'silence' && <Silence textContext={textContext} runs={runs} {...drawing} />}
+      {drawing.as === 'levels' && <Levels textContext={textContext} runs={runs} {...drawing} />}
     </figure>
   );
 }

@@ -71,7 +71,8 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
     ...clients.flatMap(({ id }, client) => (reads(client) ? id : [])),
   ];
   const diagram = diagramOf({ simulation, replay }, { ...WALLET, from, until, lanes });
-  const [blamed, results] = [blamedIn(simulation), resultsOf(simulation)];
+  const blamed = blamedIn(simulation);
+  const results = resultsOf(simulation);
   return {
     run,
     from,

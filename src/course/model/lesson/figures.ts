@@ -166,7 +166,8 @@ function writes(seen: ObservedRun): FigureData {
   const { agree, lostWrites } = seen.measures;
   const confirmed = paymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
   const rows = confirmed.map((one): BoxRow => {
-    const [client, of] = [clientOf(seen, one), hostOf(seen, one)];
+    const client = clientOf(seen, one);
+    const of = hostOf(seen, one);
     const isLost = lostWrites.some(({ version }) => version === one.id);
     const wrote = valueOf(seen, { data: one.data ?? null });
     return {

@@ -29,7 +29,8 @@ function candidaciesOf(seen: ObservedRun) {
     wonAt?: number;
   }[] = [];
   const noted = (at: number, slot: number, any: { readonly kind: string }): void => {
-    const [note, host] = [any as RaftNote, hostOf.get(slot)];
+    const note = any as RaftNote;
+    const host = hostOf.get(slot);
     if (!host || !('term' in note)) return;
     const candidate = 'to' in note ? hosts[note.to] : host;
     const last = all.findLast((one) => one.host === candidate);

@@ -322,7 +322,7 @@ function checkFree(
     const parameters = { expected, received: unknownName };
     return refused('out-of-range', 'exercise.allowed', parameters);
   }
-  const barred = buttons.findIndex((one) => free && !free.includes(permissionFor(one)));
+  const barred = buttons.findIndex((button) => free && !free.includes(permissionFor(button)));
   if (barred >= 0)
     return refused('contradicts', `exercise.buttons.${barred}`, either('exercise.allowed'));
   const hasStakes = [scene, scene.before].some((one) => one && findProofRequests(one.run));
@@ -365,7 +365,8 @@ function checkStep(
   index: number,
   scenes: readonly Scene[],
 ): ValidationFailure | null {
-  const [scene, last] = [scenes[index]!, scenes[index - 1]];
+  const scene = scenes[index]!;
+  const last = scenes[index - 1];
   const step = lesson.steps[index]!;
   // Only a step that restarts the run (`restart`) may start before the previous step's end.
   if (!step.restart && scene.from < (last?.until ?? 0))

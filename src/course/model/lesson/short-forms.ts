@@ -29,7 +29,7 @@ export interface ObservedRun extends ScenarioFocus {
 
 function lookedIn({ shown, services, clients }: Scenario): ScenarioFocus {
   const service = Object.keys(services)[0]!;
-  const owner = clients.find((one) => one.service === service && one.key !== undefined);
+  const owner = clients.find((client) => client.service === service && client.key !== undefined);
   return shown ?? { service, key: owner?.key ?? Object.keys(services[service]!.initial)[0] ?? '' };
 }
 
@@ -126,7 +126,8 @@ function read(
     case 'agree':
       return measures.agree;
     case 'extraWriteMs': {
-      const [now, then] = [valueOf('write.p50Ms', seen), left && valueOf('write.p50Ms', left)];
+      const now = valueOf('write.p50Ms', seen);
+      const then = left && valueOf('write.p50Ms', left);
       return now === null || then === null ? null : now - then;
     }
     case 'correctPairs': {

@@ -64,7 +64,7 @@ export class LessonEvaluator {
     const { kind } = figure;
     if (kind === 'events' || kind === 'leaders') {
       const others = figure.runs ? [earliest, before].filter((one) => !!one) : [];
-      const rows = others.map((one) => eventsOf(this.previousRunner.simulateTo(one), figure));
+      const rows = others.map((other) => eventsOf(this.previousRunner.simulateTo(other), figure));
       return {
         as: 'events',
         rows: [...rows, eventsOf(this.currentRunner.simulateTo(moment), figure)],

@@ -24,7 +24,8 @@ function crashLeader(
   { service, when, restartAfter }: NonNullable<Variant['crashLeader']>,
 ): boolean {
   if (!reach(system, run, when)) return false;
-  const [host, at] = [leaderOf(run, service), run.now + 1];
+  const host = leaderOf(run, service);
+  const at = run.now + 1;
   if (host === null) return false;
   run.replay({ kind: 'crash', at, host });
   run.replay({ kind: 'restart', at: at + restartAfter, host });
@@ -59,7 +60,7 @@ const isSameSetup = (a: Setup, b: Setup): boolean =>
   a.variant === b.variant && a.strategy === b.strategy;
 
 export const distinct = (setups: readonly Setup[]): Setup[] =>
-  setups.filter((one, at) => setups.findIndex((other) => isSameSetup(one, other)) === at);
+  setups.filter((setup, at) => setups.findIndex((other) => isSameSetup(setup, other)) === at);
 
 /** Simulates one `setup` of a system and returns the value measured for each expected result, by id. */
 export function measureClaims(

@@ -23,8 +23,10 @@ export function edgeOf({ rect, style }: Box, inset = 0, dx = 0, dy = 0): string 
     const outer = Math.min(shorter / 2, pixels(radius, shorter));
     return outer && Math.max(0, outer - inset);
   });
-  const [left, right] = [rect.left + inset + dx, rect.right - inset + dx];
-  const [top, bottom] = [rect.top + inset + dy, rect.bottom - inset + dy];
+  const left = rect.left + inset + dx;
+  const right = rect.right - inset + dx;
+  const top = rect.top + inset + dy;
+  const bottom = rect.bottom - inset + dy;
   const arc = (r: number, x: number, y: number) => (r ? pathOf('a', r, r, '0 0 1', x, y) : '');
   return (
     pathOf('M', left + a, top, 'H', right - b, arc(b, b, b), 'V', bottom - c, arc(c, -c, c)) +
@@ -107,12 +109,10 @@ function borders(box: Box, definitions: Definitions): string {
     pathOf(right, bottom),
     pathOf(left, bottom),
   ];
-  const [x1, y1, x2, y2] = [
-    left + l * depth,
-    top + t * depth,
-    right - r * depth,
-    bottom - b * depth,
-  ];
+  const x1 = left + l * depth;
+  const y1 = top + t * depth;
+  const x2 = right - r * depth;
+  const y2 = bottom - b * depth;
   const inner = [pathOf(x1, y1), pathOf(x2, y1), pathOf(x2, y2), pathOf(x1, y2)];
   const straight = [
     pathOf('M', left, top + t / 2, 'H', right),

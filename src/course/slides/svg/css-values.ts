@@ -71,6 +71,7 @@ export function aboutOrigin(
   box: Pick<DOMRect, 'x' | 'y'>,
 ): string {
   const [left = 0, top = 0] = style.transformOrigin.split(' ').map((part) => pixels(part));
-  const [x, y] = [box.x + left, box.y + top];
+  const x = box.x + left;
+  const y = box.y + top;
   return `translate(${x} ${y}) matrix(${[a, b, c, d, e, f].join(' ')}) translate(${-x} ${-y})`;
 }

@@ -57,7 +57,8 @@ function drawContent(element: Styled, box: Box, context: Context): string {
     return ifVisible(() => tag('image', { ...placeOf(rect), href: element.src }));
   if (element instanceof HTMLInputElement || element instanceof HTMLSelectElement)
     return ifVisible(() => drawField(element, box));
-  const isInView = (line: DOMRect) => context.viewports.every((one) => overlap(one, line));
+  const isInView = (line: DOMRect) =>
+    context.viewports.every((viewport) => overlap(viewport, line));
   const isFolded = element instanceof HTMLDetailsElement && !element.open;
   const children: Node[] = [
     ...(isFolded ? element.querySelectorAll(':scope > summary') : element.childNodes),

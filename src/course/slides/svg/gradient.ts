@@ -14,7 +14,8 @@ export function linearGradient(value: string, box: DOMRect, definitions: Definit
   const parts = argumentsOf(value);
   const direction = /^to |deg$/.test(parts[0]!) ? parts.shift()! : 'to bottom';
   const angle = ((DEGREES[direction] ?? pixels(direction)) * Math.PI) / 180;
-  const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
+  const dx = Math.sin(angle);
+  const dy = -Math.cos(angle);
   const length = Math.abs(box.width * dx) + Math.abs(box.height * dy);
   let reached = 0;
   const stops = parts.flatMap((part, index) => {

@@ -74,7 +74,8 @@ export function scaledPath(data: string, x: number, y: number): string {
   let index = 0;
   return data.replaceAll(/-?\d*\.?\d+(?:e[-+]?\d+)?|([a-z])/gi, (token, letter?: string) => {
     if (letter) {
-      [command, index] = [letter.toUpperCase(), 0];
+      command = letter.toUpperCase();
+      index = 0;
       return token;
     }
     const isAcross = command === 'H' || (command !== 'V' && index++ % 2 === 0);

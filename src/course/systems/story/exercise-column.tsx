@@ -28,7 +28,8 @@ export function ExerciseColumn({ text }: StoryProps) {
   const { readings } = system;
   const { options, goal, price } = system.exercise!;
   const { trial, results, chosen, tried, isRevealed, answers } = useExercise();
-  const [words, group] = [useMessages(), useId()];
+  const words = useMessages();
+  const group = useId();
   const sentence = (key: string): string =>
     filled(words, message(`exercise.${key}`) ?? '', readings, trial!.values);
   const isAnswer = answers?.includes(chosen);

@@ -278,7 +278,7 @@ class Story {
     }
     if (isAtQuestion && latest) {
       const { system } = source!;
-      const previous = system.demos!.find((one) => demoAfter(system, one)?.id === latest.id);
+      const previous = system.demos!.find((demo) => demoAfter(system, demo)?.id === latest.id);
       if (previous) this.play(previous);
       return true;
     }

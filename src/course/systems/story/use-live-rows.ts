@@ -20,11 +20,13 @@ export function useLiveRows(
     const input = JSON.parse(request) as { runs: Run[]; readings: Readings };
     if (input.runs.length === 0 || Object.keys(input.readings).length === 0) return undefined;
     const runner = createTaskRunner({ maxWorkers: 1, keepAlive: true });
-    let [isBusy, measuredAt] = [false, -1];
+    let isBusy = false;
+    let measuredAt = -1;
     const measure = (): void => {
       const at = store.getState().summary.time;
       if (isBusy || at === measuredAt) return;
-      [isBusy, measuredAt] = [true, at];
+      isBusy = true;
+      measuredAt = at;
       runner.start('liveRows', [{ ...input, at }], {
         onResult: (rows) => setResult({ request, rows }),
         onDone() {

@@ -30,7 +30,7 @@ export function PresenterView() {
   useEffect(() => presenterStore.setState({ system }), [system]);
   return (
     <>
-      {text && catalogues && <StepCaption {...{ text, catalogues }} />}
+      {text && catalogues && <StepCaption text={text} catalogues={catalogues} />}
       {text && <Price text={text} />}
       {text && (
         <>

@@ -53,7 +53,11 @@ export function judgeSet(operations: readonly RecordedOperation[], init: unknown
   const removed = new Set(
     operations.filter(({ f }) => f === 'remove').map((remove) => idOf(remove, remove.asked)),
   );
-  const known = new Set(operations.flatMap((one) => (one.f === 'add' ? idOf(one, one.asked) : [])));
+  const known = new Set(
+    operations.flatMap((operation) =>
+      operation.f === 'add' ? idOf(operation, operation.asked) : [],
+    ),
+  );
   for (const [key, [first]] of reads)
     for (const value of [firstUnder(init, key) ?? []].flat()) known.add(idOf(first!.read, value));
   const unexpected = [...elements.values()]
@@ -61,7 +65,8 @@ export function judgeSet(operations: readonly RecordedOperation[], init: unknown
     .map((element) => breachOf('unexpected', element, element.firstSeenBy));
   const required = [...elements.values()].filter(({ id }) => known.has(id) && !removed.has(id));
   const lost: Breach<SetBreach>[] = [];
-  let [checked, stale] = [0, 0];
+  let checked = 0;
+  let stale = 0;
   for (const element of required) {
     let missed: RecordedOperation | null = null;
     let last: RecordedOperation | null = null;

@@ -63,7 +63,10 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
   const isMarked = ({ call }: RecordedOperation): boolean => markedCalls.has(call);
   const found: ConvergenceBreach[] = [];
   const behind = new Set<number | string>();
-  let [unchecked, isRead, isUnsettled, isDiffering] = [0, false, false, false];
+  let unchecked = 0;
+  let isRead = false;
+  let isUnsettled = false;
+  let isDiffering = false;
   let isUnanswered = false;
   for (const [key, own] of byKey(operations)) {
     const reads = own.filter(({ f, type }) => f === 'read' && type === 'ok');
@@ -122,7 +125,8 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
 
 /** The calls of the operations that are marked as final, on either of their events. */
 function finalCallsIn(events: RecordedHistory['events']): ReadonlySet<number> {
-  const [calls, latestCall] = [new Set<number>(), new Map<number | string, number>()];
+  const calls = new Set<number>();
+  const latestCall = new Map<number | string, number>();
   events.forEach(({ process, type, isFinal }, at) => {
     if (type === 'invoke') latestCall.set(process, at);
     if (isFinal) calls.add(latestCall.get(process)!);
@@ -207,7 +211,9 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
 function ofCounter(first: number, adds: Operations, reads: Operations): ConvergenceFindings {
   const unexpected: ConvergenceBreach[] = [];
   // A read may return the initial value plus any subset of the adds invoked so far. Track those sums.
-  let [low, high, next] = [first, first, 0];
+  let low = first;
+  let high = first;
+  let next = 0;
   let sums = Number.isSafeInteger(first) ? new Set([first]) : null;
   for (const { index: read, answered, end } of reads.toSorted((a, b) => a.end - b.end)) {
     for (; next < adds.length && adds[next]!.call < end; next++) {

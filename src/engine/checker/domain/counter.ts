@@ -29,7 +29,8 @@ export function counterBreaches(
   reads: Operations,
 ): Breach<'counter'>[] {
   const breaches: Breach<'counter'>[] = [];
-  let [certain, next] = [init, 0];
+  let certain = init;
+  let next = 0;
   let open: RecordedOperation[] = [];
   for (const { answered, call, end, index } of reads.toSorted((a, b) => a.call - b.call)) {
     for (; next < adds.length && adds[next]!.call < end; next++) open.push(adds[next]!);

@@ -73,7 +73,8 @@ function judgeRecordedBookings(
 ): InvariantJudgement<'double-booking'> {
   const events = byKey(history.events);
   const firsts: Breach<'double-booking'>[] = [];
-  let [checked, breaches] = [0, 0];
+  let checked = 0;
+  let breaches = 0;
   for (const [key, own] of byKey(operations)) {
     if (own.every(({ f }) => f === 'read' || f === 'write')) continue;
     const found = judgeBookings(imported({ ...history, events: events.get(key)! })!.records);

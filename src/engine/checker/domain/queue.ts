@@ -57,7 +57,10 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
     if (type !== 'ok') continue;
     const returned = f === 'drain' ? (answered as readonly unknown[]) : [answered];
     for (const value of returned) if (value !== null) itemOf(value).dequeues.push(index);
-    if ((f === 'drain' || answered === null) && call > emptyAt) [emptyAt, emptied] = [call, index];
+    if ((f === 'drain' || answered === null) && call > emptyAt) {
+      emptyAt = call;
+      emptied = index;
+    }
   }
   const breaches: Breach<QueueBreach>[] = [];
   let lost = 0;

@@ -113,7 +113,8 @@ export function sequentialSet(init: unknown): SequentialSpec<readonly string[]> 
       return f === 'add' ? [...others, JSON.stringify(asked)].sort() : others;
     },
     requiredValues(state, { answered }) {
-      const [returned, there] = [new Set(texts(answered)), new Set(state)];
+      const returned = new Set(texts(answered));
+      const there = new Set(state);
       return [
         ...[...returned].filter((member) => !there.has(member)).map((member) => ['add', member]),
         ...state.filter((member) => !returned.has(member)).map((member) => ['remove', member]),
@@ -139,7 +140,10 @@ export function sequentialCounter(init: unknown): SequentialSpec<number> {
  * the first read.
  */
 export function bank(init: unknown, operations: Operations): SequentialSpec<Table | null> {
-  const answers = init === null ? operations.filter((one) => isRead(one) && one.type === 'ok') : [];
+  const answers =
+    init === null
+      ? operations.filter((operation) => isRead(operation) && operation.type === 'ok')
+      : [];
   const known = answers.reduce((first, { end }) => Math.min(first, end), Infinity);
   const mayBeFirst = new Set(answers.filter(({ call }) => call < known));
   return {

@@ -85,8 +85,8 @@ export class Configurations {
 
 function hashOf(numbers: readonly number[]): number {
   let hash = numbers.length;
-  for (const each of numbers) {
-    hash = Math.imul(hash ^ each, 0x9e3779b1);
+  for (const number of numbers) {
+    hash = Math.imul(hash ^ number, 0x9e3779b1);
     hash ^= hash >>> 15;
   }
   return hash;

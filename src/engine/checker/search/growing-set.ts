@@ -38,7 +38,8 @@ function hasOrder(
     .sort((a, b) => a.members.length - b.members.length);
   const seen = new Set<string>();
   let begun = -Infinity;
-  let [same, sameBegun] = [-Infinity, -Infinity];
+  let same = -Infinity;
+  let sameBegun = -Infinity;
   for (const { read, members } of readsBySize) {
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;

@@ -129,7 +129,9 @@ export class LinearizabilityJudge {
     failed: IncrementalSearch,
     until: number,
   ): Generator<void, number> {
-    let [first, last, guess] = [failed.furthestEventIndex, until, failed.failureUpperBound];
+    let first = failed.furthestEventIndex;
+    let last = until;
+    let guess = failed.failureUpperBound;
     while (first < last) {
       const at: number = guess >= first && guess < last ? guess : (first + last) >> 1;
       const search = this.searchUntil(object, at);

@@ -85,7 +85,8 @@ export function readsApartFromWrites(
   units: readonly SerialUnit[],
   isOrdered = false,
 ): readonly SerialUnit[] {
-  const [data, lock] = [(key: string) => `data ${key}`, (key: string) => `lock ${key}`];
+  const data = (key: string) => `data ${key}`;
+  const lock = (key: string) => `lock ${key}`;
   const commits = new Map(
     units.map((unit): [SerialUnit, SerialUnit] => {
       const { invokeIndex, completeIndex, writtenKeys } = unit;

@@ -30,7 +30,7 @@ export function sourcesOf(model: RecordedModel, known: Operations): Links | null
     return refused ? { ...operation, type: 'info' } : operation;
   });
   const accesses = adjusted.map((operation) => accessesOf(model, operation));
-  if (accesses.every((each) => each !== null)) return sourcesOfValues(known, accesses);
+  if (accesses.every((accesse) => accesse !== null)) return sourcesOfValues(known, accesses);
   if (known.length > MOST_SLOWLY) return null;
   return adjusted.map((reader) =>
     adjusted.flatMap((other, at) =>
@@ -107,9 +107,9 @@ export function valueWritesOf(
   known: Operations,
   accesses: readonly (readonly KeyAccess[])[],
 ): readonly ValueWrite[] {
-  return accesses.flatMap((each, at) => {
+  return accesses.flatMap((accesse, at) => {
     const { call: invokeIndex, type, end } = known[at]!;
-    return each
+    return accesse
       .filter((access) => 'writtenValue' in access)
       .map(({ key, writtenValue: value }) => {
         return { at, key, value, invokeIndex, completeIndex: type === 'ok' ? end : Infinity };
@@ -135,8 +135,8 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
     if (ofKey) ofKey.push(write);
     else writes.set(write.key, [write]);
   }
-  return accesses.map((each, reader) =>
-    each.flatMap((access) => {
+  return accesses.map((accesse, reader) =>
+    accesse.flatMap((access) => {
       const sees = 'readValue' in access;
       if (!sees && !('excludedValue' in access)) return [];
       const value = sees ? access.readValue : access.excludedValue;

@@ -72,7 +72,8 @@ export interface CycleSearch extends CycleKind {
 function searchesOf(counted: Counted, orders: number, leaves?: Isolation): CycleSearch[] {
   const missed = rw | (orders & ANTI_DEPENDENCIES);
   const writes = ww | (orders & ~ANTI_DEPENDENCIES);
-  const [flow, all] = [writes | wr, writes | wr | missed];
+  const flow = writes | wr;
+  const all = writes | wr | missed;
   const rows = [
     ['G0', writes, writes, false, null],
     ['G1c', wr, flow, false, 'read-uncommitted'],

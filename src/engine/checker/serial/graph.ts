@@ -103,7 +103,7 @@ export class RangeEdges {
   constructor(graph: DependencyGraph, targets: readonly number[]) {
     this.graph = graph;
     this.targets = targets;
-    this.targetPositions = new Map(targets.map((one, place) => [one, place]));
+    this.targetPositions = new Map(targets.map((target, place) => [target, place]));
   }
 
   addEdgesToSuffix(one: number, kind: number, from = 0): void {

@@ -225,7 +225,8 @@ export class ListAppendAnalysis {
         next[place] = writers[place] === NOBODY ? (next[place + 1] ?? NOBODY) : writers[place]!;
       }
       for (let i = 0; i < list.readerLengthPairs.length; i += 2) {
-        const [reader, count] = [list.readerLengthPairs[i]!, list.readerLengthPairs[i + 1]!];
+        const reader = list.readerLengthPairs[i]!;
+        const count = list.readerLengthPairs[i + 1]!;
         const from = count > 0 ? written[count - 1]! : NOBODY;
         if (from !== NOBODY) graph.add(from, reader, KIND.wr);
         const after = next[count] ?? NOBODY;

@@ -197,7 +197,8 @@ export class RwRegisters {
   }
 
   private firstAfter(writers: readonly number[], moment: number): number {
-    let [low, high] = [0, writers.length];
+    let low = 0;
+    let high = writers.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.transactions[writers[middle]!]!.invokeIndex < moment) low = middle + 1;

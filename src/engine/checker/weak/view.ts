@@ -41,7 +41,7 @@ export class SessionView {
 
   clockOf(by: number): Int32Array {
     const clock = this.causalOrder.clockOf(by).slice();
-    for (const each of this.addedEdges) if (this.reaches(each, by)) join(clock, each.clock);
+    for (const edge of this.addedEdges) if (this.reaches(edge, by)) join(clock, edge.clock);
     return clock;
   }
 
@@ -50,7 +50,7 @@ export class SessionView {
     return (
       this.causalOrder.precedes(a, b) ||
       this.addedEdges.some(
-        (each) => each.clock[sessionOf[a]!]! > positionInSession[a]! && this.reaches(each, b),
+        (edge) => edge.clock[sessionOf[a]!]! > positionInSession[a]! && this.reaches(edge, b),
       )
     );
   }
@@ -63,8 +63,8 @@ export class SessionView {
       if (next.clock[this.chains.sessionOf[to]!]! > this.chains.positionInSession[to]!)
         this.hasCycle = true;
       if (this.hasCycle) return;
-      for (const each of this.addedEdges) {
-        if (this.reaches(next, each.edge.from) && join(each.clock, next.clock)) waiting.push(each);
+      for (const edge of this.addedEdges) {
+        if (this.reaches(next, edge.edge.from) && join(edge.clock, next.clock)) waiting.push(edge);
       }
     }
   }

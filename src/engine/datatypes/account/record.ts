@@ -134,7 +134,9 @@ export const account: Kind = {
 
 /** How far the account was overdrawn, in rupees, by spending incoming payments that were later cancelled. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
-  let [balance, cancelled, spent] = [opening, 0, 0];
+  let balance = opening;
+  let cancelled = 0;
+  let spent = 0;
   for (const posting of postings) {
     if (posting.status === 'undone' && posting.amount > 0) cancelled += posting.amount;
     if (posting.status !== 'done') continue;

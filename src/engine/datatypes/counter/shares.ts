@@ -97,7 +97,8 @@ export const shares: Kind = {
     takenBy(change) > Math.max(0, mayTake(seen, at)) ? null : counter.change(seen, change, at),
   limited: (seen, change) => (takenBy(change) > (seen.data ?? 0) ? null : { why: 'share-limit' }),
   join: (a, b) => {
-    const [ours, theirs] = [sharedOf(a), sharedOf(b)];
+    const ours = sharedOf(a);
+    const theirs = sharedOf(b);
     const versions = joined(ours.versions, theirs.versions);
     const log = joined(ours.log, theirs.log);
     const gifts = joinTransfers(ours.gifts, theirs.gifts);

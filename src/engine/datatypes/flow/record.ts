@@ -110,7 +110,8 @@ function advanced(
 function returned(table: FlowTable, seen: Content, result: ChangeFields): Content {
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
-  const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
+  const payment = paymentIn(seen, parentOperation(call));
+  const step = ordinalOf(call) % STEPS;
   // Ignore a result that no payment is waiting for. For `pay-to`, return a rebuilt copy of the content, not `seen`
   // itself: the trace hashes of existing runs depend on that.
   if (!payment || !openSteps(table, payment).includes(step))

@@ -42,7 +42,8 @@ export function join(a: OrSet, b: OrSet): OrSet {
   const names = new Set([...a.items, ...b.items].map(([name]) => name));
   const items = new Map<string, readonly ChangeTag[]>();
   for (const name of names) {
-    const [ours, theirs] = [tagsOf(a, name), tagsOf(b, name)];
+    const ours = tagsOf(a, name);
+    const theirs = tagsOf(b, name);
     const surviving = [
       ...ours.filter((tag) => theirs.some((other) => isTag(tag, other)) || !hasHeard(b, tag)),
       ...theirs.filter((tag) => !hasHeard(a, tag)),

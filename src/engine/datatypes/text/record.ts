@@ -43,7 +43,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
  */
 function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
-  const [graphemes, texts] = [new Map<string, number>(), new Map<string, number>()];
+  const graphemes = new Map<string, number>();
+  const texts = new Map<string, number>();
   const count = (all: Map<string, number>, one: string, more: number) =>
     all.set(one, (all.get(one) ?? 0) + more);
   for (const { change, outcome } of requests) {

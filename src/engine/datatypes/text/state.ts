@@ -122,9 +122,11 @@ export function remove(letters: TextCharacters, tags: readonly ChangeTag[]): Tex
 
 export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
   const joined: TextCharacter[] = [];
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   while (i < a.length || j < b.length) {
-    const [ours, theirs] = [a[i], b[j]];
+    const ours = a[i];
+    const theirs = b[j];
     const order = !ours ? 1 : !theirs ? -1 : byTag(ours.tag, theirs.tag);
     if (order <= 0) i += 1;
     if (order >= 0) j += 1;

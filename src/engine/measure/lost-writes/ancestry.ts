@@ -102,7 +102,8 @@ export class Ancestry {
 
   ancestorsAmong(candidates: ReadonlySet<VersionId>, version: VersionId): VersionId[] {
     let oldest = Infinity;
-    for (const each of candidates) oldest = Math.min(oldest, this.appearanceOrderOf(each));
+    for (const candidate of candidates)
+      oldest = Math.min(oldest, this.appearanceOrderOf(candidate));
     const found: VersionId[] = [];
     this.someAncestor(version, oldest, (each) => {
       if (candidates.has(each)) found.push(each);

@@ -141,7 +141,8 @@ const logsOf = (replicas: readonly ReplicaView[]): Logs =>
 
 /** Makes each write descend from the previous write of its key in the log. `writes` has the parents first. */
 function learnLogs({ ancestry, attempts }: Holdings, history: History, logs: Logs) {
-  const [writes, lastWrites] = [new Set<VersionId>(), new Set<VersionId>()];
+  const writes = new Set<VersionId>();
+  const lastWrites = new Set<VersionId>();
   for (const log of logs) {
     const latest = new Map<Key, VersionId>();
     for (const id of log) {

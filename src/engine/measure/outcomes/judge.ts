@@ -71,7 +71,7 @@ export class RequestJudge {
   constructor(source: JudgeSource) {
     const { services, slots } = source.measurer.world;
     this.replicaLocations = new Map(
-      services.map((one) => [one.name, one.slots.map((slot) => slots[slot]!)]),
+      services.map((service) => [service.name, service.slots.map((slot) => slots[slot]!)]),
     );
     this.source = source;
     this.advance(source);
@@ -132,7 +132,8 @@ export class RequestJudge {
         isAnswer(this.outcomeWhenSettled(one)) &&
         one.finishedAt <= split.until &&
         kindOf(one) === kind;
-      let [at, end] = [indexAt(split.since), indexAt(split.until)];
+      let at = indexAt(split.since);
+      let end = indexAt(split.until);
       while (at < end && !isServed(history.at(at)!)) at++;
       this.wasServed.set(kind, at < end);
     }

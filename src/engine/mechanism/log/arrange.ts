@@ -52,13 +52,15 @@ export function arrange(
       const before = inserted.filter((one) => one.position === position);
       const rank = positions.indexOf(position);
       if (rank < 0) return before;
-      const [index, cells] = [hasLog ? position : null, sequence.at(position)];
+      const index = hasLog ? position : null;
+      const cells = sequence.at(position);
       return [...before, { id: `${position}`, position, index, at: Infinity, cells, rank }];
     });
   const firstArrivals = ordered.map(({ cells }) =>
     Math.min(...replicas.map((replica) => cells[replica]?.arrival ?? Infinity)),
   );
-  let [passed, next] = [0, Math.min(...positions)];
+  let passed = 0;
+  let next = Math.min(...positions);
   const takeMarks = (isBefore: (mark: WriteMark) => boolean, most = Infinity) => {
     const from = passed;
     passed = Math.max(from, Math.min(most, 1 + marks.findLastIndex(isBefore)));

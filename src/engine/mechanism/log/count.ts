@@ -91,7 +91,7 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
 
   const { count } = resultsOf(simulation);
   const rows = holders.map(({ host, role }): CountSnapshot['rows'][number] => {
-    const here = requests.filter((one) => hostOf(simulation, one) === host);
+    const here = requests.filter((request) => hostOf(simulation, request) === host);
     const latest = here.findLast(({ byHand }) => byHand);
     const reachable = hosts.filter((other) => sideOf(other) === sideOf(host));
     return {

@@ -51,7 +51,8 @@ function recordedAt(simulation: Simulation, replica: ReplicaView) {
       const { entries, length } = writes.ofReplica(replica.slot).log;
       // Only the protocol knows the writes that a snapshot has replaced.
       logged ??= new Set(
-        branches?.operations(replica, 0) ?? entries.slice(0, length).map((one) => one.request?.id),
+        branches?.operations(replica, 0) ??
+          entries.slice(0, length).map((entry) => entry.request?.id),
       );
       return logged.has(id);
     }

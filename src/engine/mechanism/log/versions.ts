@@ -17,7 +17,9 @@ export function versionsOf(
   /** A payment reads before it writes, so it counts too. */
   function latestRead(): Inserted[] {
     const name = Object.keys(simulation.scenario.services)[service];
-    const read = simulation.manualOperations.findLast((one) => one.service === name && one.seen);
+    const read = simulation.manualOperations.findLast(
+      (operation) => operation.service === name && operation.seen,
+    );
     const start = marks.at(0);
     if (!read || (start?.kind === 'switch' && read.invokedAt < start.at)) return [];
     const { id, invokedAt, reply } = read;
@@ -32,8 +34,8 @@ export function versionsOf(
         ),
         at: invokedAt,
         index: null,
-        cells: replicas.map((one) =>
-          reply!.answeredBy.includes(one.id) ? { state, request: id } : null,
+        cells: replicas.map((replica) =>
+          reply!.answeredBy.includes(replica.id) ? { state, request: id } : null,
         ),
       },
     ];

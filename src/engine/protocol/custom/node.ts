@@ -168,7 +168,7 @@ export class NodeMethods {
 
   private warn(kind: ProtocolWarning['kind'], detail: string): void {
     const { state } = this;
-    if (state.warnings.every((one) => one.kind !== kind))
+    if (state.warnings.every((warning) => warning.kind !== kind))
       state.warnings = [...state.warnings, { kind, detail }];
   }
 
@@ -193,7 +193,8 @@ export class NodeMethods {
 
   private apply(request: unknown, version: unknown, time: unknown): HeldVersion {
     if (typeof time !== 'number') throw badArgument('time', time, 'time');
-    const [parsed, base] = [parseRequest(request), parseVersion(version)];
+    const parsed = parseRequest(request);
+    const base = parseVersion(version);
     const result = applyRequest(parsed, base, time, this.config.kindOf);
     if (result !== base) this.created.push(result);
     return result;
@@ -216,7 +217,8 @@ export class NodeMethods {
     this.countUsage(recipients.length, recipients.length * json.length);
     const cause = input.kind === 'deliver' ? input : null;
     const serves = input.kind === 'invoke' ? input.request.id : (cause?.message.serves ?? 0);
-    const [hash, carries] = [hashText32(json), versionsIn(json)];
+    const hash = hashText32(json);
+    const carries = versionsIn(json);
     const isAnswer = recipients.length === 1 && recipients[0] === cause?.from;
     const background = carries.length > 0 ? 'repair' : 'beat';
     const messageClass = serves === 0 ? background : isAnswer ? 'answer' : 'copy';

@@ -166,7 +166,8 @@ export function createPolicyWrapper(
     }),
     clone: (state): State => {
       const { policy } = state as State;
-      const [monitor, contacted] = [cloneMonitor(policy.monitor), new Set(policy.contacted)];
+      const monitor = cloneMonitor(policy.monitor);
+      const contacted = new Set(policy.contacted);
       return { ...inner.clone(state), policy: { ...policy, monitor, contacted } };
     },
     step,

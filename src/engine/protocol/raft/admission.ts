@@ -33,10 +33,8 @@ function setBreakers(
   out: Out<RaftTypes>,
 ): void {
   for (const callee of new Set(services)) {
-    const [was, is] = [
-      recordedBreakerState(admission.breakers, callee),
-      recordedBreakerState(breakers, callee),
-    ];
+    const was = recordedBreakerState(admission.breakers, callee);
+    const is = recordedBreakerState(breakers, callee);
     if (was !== is) out.note({ kind: 'breaker', callee, state: is });
   }
   admission.breakers = breakers;

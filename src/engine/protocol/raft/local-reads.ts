@@ -63,8 +63,10 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   const lead = leading(state);
   let { unconfirmedReading, confirmedReading, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
-  if (unconfirmedReading && unconfirmedReading.receivedAt < lead.confirmed)
-    [confirmedReading, unconfirmedReading] = [unconfirmedReading.time, null];
+  if (unconfirmedReading && unconfirmedReading.receivedAt < lead.confirmed) {
+    confirmedReading = unconfirmedReading.time;
+    unconfirmedReading = null;
+  }
   // Update `mark`, which tells the follower that the log up to `index` was current at `time`. Skip the update if the
   // follower gets entries in batches and its current batch ends before the commit index.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);

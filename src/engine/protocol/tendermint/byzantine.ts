@@ -37,7 +37,8 @@ const drawn = <T>({ config }: TendermintState, keys: readonly number[], options:
 /** Proposals for a Byzantine proposer to pick from: valid blocks, invalid ones, and one with a false `validRound`. */
 function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[] {
   const waiting = [...state.mempool.values()];
-  const [whole, partial] = [blockOf(state, waiting), blockOf(state, waiting.slice(1))];
+  const whole = blockOf(state, waiting);
+  const partial = blockOf(state, waiting.slice(1));
   const blocks = [
     whole,
     partial,
@@ -63,7 +64,8 @@ const random: Equivocation = {
   proposals(state, real, to) {
     const { height, round } = real;
     const all = forgeries(state, real);
-    const [a, b] = [drawn(state, [height, round, 0], all), drawn(state, [height, round, 1], all)];
+    const a = drawn(state, [height, round, 0], all);
+    const b = drawn(state, [height, round, 1], all);
     return drawn(state, [height, round, 2, to], [[a], [a], [a], [b], [b], [a, b], []]);
   },
   votes(state, heard) {

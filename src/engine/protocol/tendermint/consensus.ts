@@ -74,7 +74,8 @@ function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
 
 /** `StartRound` of the Tendermint paper (Algorithm 1, lines 11-21). */
 function startRound(state: TendermintState, round: number, out: TendermintOut): true {
-  const [height, by] = [heightOf(state), state.self];
+  const height = heightOf(state);
+  const by = state.self;
   cancelTimeouts(state, out);
   state.round = round;
   state.step = 'propose';

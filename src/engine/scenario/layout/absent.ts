@@ -42,6 +42,6 @@ export function playedInterventions(
   const absent = absentFrom(scenario, run);
   return [
     ...scenario.timeline,
-    ...run.interventions.flatMap((one) => withoutAbsent(one, absent) ?? []),
+    ...run.interventions.flatMap((intervention) => withoutAbsent(intervention, absent) ?? []),
   ];
 }

@@ -57,7 +57,7 @@ export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
 
 export function checkRunReferences(run: Run, scenario: Scenario): ValidationFailure | null {
   const absent = absentFrom(scenario, run);
-  const played = run.interventions.map((one) => withoutAbsent(one, absent));
+  const played = run.interventions.map((intervention) => withoutAbsent(intervention, absent));
   const names = scenarioIdsOf(scenario);
   return (
     checkInterventions(played, 'interventions', scenario, names) ??

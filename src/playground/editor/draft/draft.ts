@@ -77,7 +77,8 @@ export function knownPlaces(): readonly Site[] {
       if (!/-\d$/.test(site.id) && Object.hasOwn(placeText.places, site.id))
         places.set(site.id, { ...site, ...places.get(site.id) });
   for (const name of CITY_NAMES) {
-    const [id, { lon, lat }] = [name.toLowerCase(), cityNamed(name)!];
+    const id = name.toLowerCase();
+    const { lon, lat } = cityNamed(name)!;
     places.set(id, { id, lon, lat, ...places.get(id), region: id });
   }
   return [...places.values()];

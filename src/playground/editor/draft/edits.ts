@@ -78,13 +78,15 @@ function referringToSites(draft: Scenario, rename: Rename): Scenario {
   const lost = <T extends { id: string }>(before: readonly T[], after: readonly T[]): string[] =>
     before.filter(({ id }) => !after.some((each) => each.id === id)).map(({ id }) => id);
   const fibres = draft.fibres.flatMap((fibre) => {
-    const [a, b] = [rename(fibre.a), rename(fibre.b)];
+    const a = rename(fibre.a);
+    const b = rename(fibre.b);
     return a === null || b === null ? [] : [{ ...fibre, a, b }];
   });
   const hosts = draft.hosts.flatMap(renamedSite);
   const clients = draft.clients.flatMap(renamedSite);
   const paths = draft.paths?.flatMap((path) => {
-    const [from, to] = [rename(path.from), rename(path.to)];
+    const from = rename(path.from);
+    const to = rename(path.to);
     return from === null || to === null ? [] : [{ ...path, from, to }];
   });
   const at = draft.crowd?.at?.flatMap(renamedSite);
@@ -168,7 +170,7 @@ function referringToHosts(draft: Scenario, rename: Rename): Scenario {
     cuts,
     ...(draft.crowd && { crowd: crowdAt(draft.crowd, at) }),
   };
-  const stranded = draft.clients.filter(({ id }) => !clients.some((each) => each.id === id));
+  const stranded = draft.clients.filter(({ id }) => !clients.some((client) => client.id === id));
   return stranded.reduce((left, { id }) => removeEntity(left, 'client', id), {
     ...next,
     timeline: renameInTimeline(next, { host: rename }),
@@ -192,7 +194,8 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   if ('fibres' in entry) return onFibres(entry, fibre);
   if ('pairs' in entry) {
     const pairs = entry.pairs.flatMap(([from, to]): [string, string][] => {
-      const [a, b] = [host(from), host(to)];
+      const a = host(from);
+      const b = host(to);
       return a === null || b === null ? [] : [[a, b]];
     });
     return pairs.length === 0 ? [] : [{ ...entry, pairs }];

@@ -40,13 +40,13 @@ export function mapStrategySettings(
   const { strategies, ...rest } = draft;
   if (!strategies) return draft;
   const all = Object.entries(strategies).map(
-    ([name, settings]) => [name, settings.flatMap((each) => now(each, settings))] as const,
+    ([name, settings]) => [name, settings.flatMap((setting) => now(setting, settings))] as const,
   );
   const left = all.filter(([, settings]) => settings.length > 0);
   const rules = new Set<string>([...MODES, ...left.map(([name]) => name)]);
-  const invariants = draft.invariants?.map((each) => ({
-    ...each,
-    guaranteedIn: each.guaranteedIn.filter(
+  const invariants = draft.invariants?.map((invariant) => ({
+    ...invariant,
+    guaranteedIn: invariant.guaranteedIn.filter(
       (invariant) => rules.has(invariant) || !Object.hasOwn(strategies, invariant),
     ),
   }));
@@ -101,7 +101,8 @@ export function keepPrefixTargets(
     const [first, step = '', ...rest] = setting.path.split('.');
     if (first !== list || !step.endsWith('*')) return [setting];
     const only = (id: string): Setting => ({ ...setting, path: [list, id, ...rest].join('.') });
-    const [was, is] = [matchesId(step, from), to !== null && matchesId(step, to)];
+    const was = matchesId(step, from);
+    const is = to !== null && matchesId(step, to);
     if (was === is) return [setting];
     const others = draft[list]
       .map(({ id }) => id)
@@ -184,7 +185,7 @@ function serviceOfKeyAt(
   const setting = all.findLast((each) => each.path === `${who}.service`);
   if (setting) return setting.value;
   if (list === 'shown') return shown?.service;
-  return (clients.find((each) => matchesId(id ?? '', each.id)) ?? clients[Number(id)])?.service;
+  return (clients.find((client) => matchesId(id ?? '', client.id)) ?? clients[Number(id)])?.service;
 }
 
 type Bag = Readonly<Record<string, unknown>>;

@@ -74,7 +74,8 @@ export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
       ) : (
         <ul className="plain-list">
           {hints.map(({ holder, owner, count }) => {
-            const [holding, absent] = [hosts[holder] ?? '', hosts[owner] ?? ''];
+            const holding = hosts[holder] ?? '';
+            const absent = hosts[owner] ?? '';
             const place = placeName(words, holding);
             return (
               <li key={`${holder}/${owner}`}>

@@ -43,7 +43,7 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
     [chosen, focusOf(scenario).service, ...services].find((id) =>
       scenario.services[id]?.hosts.includes(inspected ?? ''),
     ) ?? focusOf(scenario).service;
-  const replicas = inspection?.replicas.filter((one) => one.service === service) ?? [];
+  const replicas = inspection?.replicas.filter((replica) => replica.service === service) ?? [];
   const selectedReplica = Math.max(
     0,
     replicas.findIndex(({ host }) => host === inspected),

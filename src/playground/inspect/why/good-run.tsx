@@ -21,10 +21,8 @@ const LISTED = 8;
 
 export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages }) {
   const words = useMessages();
-  const [scenario, operations] = [
-    useApp((state) => state.scenario),
-    useApp((state) => state.summary.operations),
-  ];
+  const scenario = useApp((state) => state.scenario);
+  const operations = useApp((state) => state.summary.operations);
   const evidence = useMemo(
     () => evidenceContext(words, scenario, operations),
     [words, scenario, operations],

@@ -57,7 +57,8 @@ export function LostWriteExplanation({ strings, evidence, periods, lost }: Props
   const overwrite = useMemo(() => overwriteOf(evidence, periods, lost), [evidence, periods, lost]);
   const writer = evidence.operations.get(lost.version);
   if (!writer) return null;
-  const [writerName, amount] = [clientName(evidence, writer), amountAsked(writer)];
+  const writerName = clientName(evidence, writer);
+  const amount = amountAsked(writer);
   const text = strings.overwrite;
   const drawn = overwrite && text && explainOverwrite(text, evidence, overwrite);
   const whoLost = writer.op.f === 'update' && strings.whoLost?.[changeVerb(writer.op.change)];

@@ -66,7 +66,14 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
       splitIn({ lost, violation, unproved }, evidence, { periods, lostWrites }),
     [strings, lost, violation, unproved, evidence, periods, lostWrites],
   );
-  const proof = violation && <Proof {...{ strings, evidence, interventions, violation }} />;
+  const proof = violation && (
+    <Proof
+      strings={strings}
+      evidence={evidence}
+      interventions={interventions}
+      violation={violation}
+    />
+  );
   const blamed =
     chosenId ?? split?.answer.id ?? lost?.version ?? unproved?.record?.id ?? violation?.blame;
   if (!proof && !lost && !unproved) return <GoodRun text={strings} />;
@@ -77,11 +84,13 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
           {text.why.diagram}
         </QuietButton>
       )}
-      {lost && <LostWriteExplanation {...{ strings, evidence, periods, lost }} />}
+      {lost && (
+        <LostWriteExplanation strings={strings} evidence={evidence} periods={periods} lost={lost} />
+      )}
       {split && chosenId !== undefined && chosenId !== split.answer.id && (
         <p>{strings.overwrite!.otherAnswer}</p>
       )}
-      {split && <WrongBalance {...{ strings, evidence, split }} />}
+      {split && <WrongBalance strings={strings} evidence={evidence} split={split} />}
       {unproved && !split && (
         <>
           <p className="panel-lead">{anomalyText(words, scenario, unproved)}</p>

@@ -12,9 +12,9 @@ function Warnings({ warnings }: Pick<CustomInspection, 'warnings'>) {
   const problems = useLazy(loadProblems);
   return (
     problems &&
-    warnings.map((one, at) => (
+    warnings.map((warning, at) => (
       <p key={at} role="note">
-        {protocolWarningText(problems, one)}
+        {protocolWarningText(problems, warning)}
       </p>
     ))
   );

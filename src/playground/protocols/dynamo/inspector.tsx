@@ -120,7 +120,9 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
   const money = useMoney();
   const { replicas } = inspectorContext.inspection;
   const insides = replicas.map(({ inspection }) => dynamoOf(inspection));
-  const keys = [...new Set(insides.flatMap((one) => one?.versions.map(({ key }) => key) ?? []))];
+  const keys = [
+    ...new Set(insides.flatMap((inside) => inside?.versions.map(({ key }) => key) ?? [])),
+  ];
   const compared = keys.slice(0, COMPARED);
   return (
     <>

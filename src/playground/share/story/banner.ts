@@ -10,7 +10,9 @@ function settingOf(faults: readonly Fault[]): keyof StoryMessages['settings'] {
   // A partition stands for its cables, and stays the same fault when its sides change.
   const kinds = faults
     .filter(({ kind }) => kind !== 'cut' || !isPartitioned)
-    .filter((one) => !faults.some(({ kind, until }) => kind === one.kind && until === one.since))
+    .filter(
+      (fault) => !faults.some(({ kind, until }) => kind === fault.kind && until === fault.since),
+    )
     .map(({ kind }) => kind);
   const isMany = kinds.length > 1;
   if (kinds.length === 0) return 'none';
@@ -22,7 +24,9 @@ function settingOf(faults: readonly Fault[]): keyof StoryMessages['settings'] {
 
 export function bannerText({ banner, settings, results, blame }: StoryMessages, state: State) {
   const counted = countedIn(state.summary);
-  const [lost, { failed }, wrong] = [lossesIn(counted), failuresIn(counted), counted.anomalies];
+  const lost = lossesIn(counted);
+  const { failed } = failuresIn(counted);
+  const wrong = counted.anomalies;
   const worst = (): readonly [string, ...Harm['kind'][]] => {
     if (failed > 2 * wrong)
       return [results.failed({ count: failed, downCount: counted.down }), 'failed'];

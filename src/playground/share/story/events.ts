@@ -28,11 +28,11 @@ export function eventsOf(
   { time, faultyStretches }: RunSummary,
 ): StoryEvent[] {
   const groups: Intervention[][] = [];
-  for (const one of interventions.toSorted((a, b) => a.at - b.at)) {
-    if (one.kind === 'invoke' || one.at > time) continue;
+  for (const intervention of interventions.toSorted((a, b) => a.at - b.at)) {
+    if (intervention.kind === 'invoke' || intervention.at > time) continue;
     const latest = groups.at(-1);
-    if (latest && belongTogether(latest.at(-1)!, one)) latest.push(one);
-    else groups.push([one]);
+    if (latest && belongTogether(latest.at(-1)!, intervention)) latest.push(intervention);
+    else groups.push([intervention]);
   }
   return groups.map((actions, index) => ({
     at: actions[0]!.at,
@@ -44,7 +44,8 @@ export function eventsOf(
 
 /** What a stretch was like, each from 0 to 1: its failed requests, its anomalies, and whether it ended partitioned. */
 function situationIn({ series, wholeRun, periods }: RunSummary, from: Micros, until: Micros) {
-  let [requests, answered] = [0, 0];
+  let requests = 0;
+  let answered = 0;
   for (const second of series.filter(({ at }) => at >= from && at < until)) {
     requests += second.closed + second.down;
     answered += second.answered;

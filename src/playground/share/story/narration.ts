@@ -50,13 +50,17 @@ export const actorsOf = ({ run, summary }: State): string[] =>
     .map(({ client }) => client)
     .filter((client) =>
       run.interventions.some(
-        (one) => one.kind === 'invoke' && one.client === client && one.at <= summary.time,
+        (intervention) =>
+          intervention.kind === 'invoke' &&
+          intervention.client === client &&
+          intervention.at <= summary.time,
       ),
     );
 
 /** The map marks a phone with its initial alone. */
 function nameAndMark({ words }: Wording, client: string): string {
-  const [name, initial] = [personName(words, client), personInitial(words, client)];
+  const name = personName(words, client);
+  const initial = personInitial(words, client);
   return initial && initial !== name ? `${name} (${initial})` : name;
 }
 
@@ -136,7 +140,7 @@ export function eventText(
     return text.events.leaderCrash({ name: namesOf(words, [only.host]) });
   const kinds = [...new Set(actions.map(({ kind }) => kind))];
   if (repairsAll && kinds.length > 1) return text.events.repairAll;
-  const ofKind = (kind: string) => actions.filter((one) => one.kind === kind);
+  const ofKind = (kind: string) => actions.filter((action) => action.kind === kind);
   return kinds.map((kind) => actionText(wording, end, ofKind(kind))).join(' ');
 }
 

@@ -108,7 +108,8 @@ function anomaliesOf({ words, proof }: Wording, story: Story, { example }: Shown
   if (overwrite) {
     const { cause, balances } = explainOverwrite(proof.overwrite!, evidence, overwrite);
     const { payment } = overwrite.lost;
-    const [name, amount] = [clientName(evidence, payment), amountAsked(payment)];
+    const name = clientName(evidence, payment);
+    const amount = amountAsked(payment);
     const loss = words.verdict.lost({ writerName: name, amount });
     return {
       lines: [loss, cause],

@@ -73,7 +73,7 @@ function balancesOf(state: State): Pick<Story, 'overwrite' | 'split'> {
   const { scenario, summary } = state;
   const counted = countedIn(summary);
   if (counted.anomalies === 0) return { overwrite: null, split: null };
-  const operations = new Map(summary.operations.map((one) => [one.id, one]));
+  const operations = new Map(summary.operations.map((operation) => [operation.id, operation]));
   const evidence = { scenario, operations };
   const explained = explainedIn({ ...state, showWholeRun: countsWholeRun(summary) });
   const lost = lossesIn(counted) > 0 && explained.lost;

@@ -103,7 +103,8 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
       <p className="second">{measured[0] && withWindow(words, measured[0], lead)}</p>
       <ReplayProgress {...status} />
       <QuorumGrid
-        {...{ sizes, replicaCount }}
+        sizes={sizes}
+        replicaCount={replicaCount}
         role="grid"
         aria-label={text.name}
         onKeyDown={moveFocus}
@@ -113,7 +114,9 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
           const isCurrent = isSame(at, current);
           const content = (
             <Cell
-              {...{ cell, verdict, showsLatency }}
+              cell={cell}
+              verdict={verdict}
+              showsLatency={showsLatency}
               aria-label={said ? `${name}: ${verdict!.label}. ${said}` : name}
               aria-pressed={isCurrent}
               tabIndex={isSame(at, tabStop) ? 0 : -1}

@@ -83,7 +83,8 @@ function OnMap({ text, onPlaced }: { text: ReplicasText; onPlaced: (fits: boolea
     boxes.map(({ rect: { x, y, width, height } }, index) => (
       <Stepper
         key={places[index]}
-        {...{ text, index }}
+        text={text}
+        index={index}
         style={{ position: 'absolute', left: x, top: y, width, height }}
       />
     ))
@@ -109,7 +110,7 @@ export function Steppers({ text }: { readonly text: ReplicasText }) {
       {places.map((place, index) => (
         <li key={place}>
           {placeName(words, place)}
-          <Stepper {...{ text, index }} />
+          <Stepper text={text} index={index} />
         </li>
       ))}
     </ul>

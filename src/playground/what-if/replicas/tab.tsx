@@ -38,7 +38,7 @@ export function ReplicasTab() {
   const options = useLayoutOptions();
   const current = options.find(({ isCurrent }) => isCurrent);
   const runnable = options.filter(({ scenario }) => scenario);
-  const hasPairFault = current?.run.interventions.some((one) => 'pairs' in one);
+  const hasPairFault = current?.run.interventions.some((intervention) => 'pairs' in intervention);
   const { rows, ...status } = useReplays('layoutRows', {
     runs: runnable.map(({ run }) => run),
     // Only a fault between machines needs them. Without them, adopting a row leaves the input and the rows as they are.
@@ -73,7 +73,8 @@ export function ReplicasTab() {
         {options.map((option) => (
           <LayoutRowView
             key={option.layout.counts.join()}
-            {...{ text, option }}
+            text={text}
+            option={option}
             row={rows[runnable.indexOf(option)]}
             ownLeader={rows[runnable.indexOf(current)]?.leader ?? null}
           />

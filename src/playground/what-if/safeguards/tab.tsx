@@ -62,7 +62,9 @@ export function SafeguardsTab() {
           .map((safeguard) => (
             <SafeguardCard
               key={safeguard.id}
-              {...{ text, scope, safeguard }}
+              text={text}
+              scope={scope}
+              safeguard={safeguard}
               row={measured.find(({ id }) => id === safeguard.id)}
             />
           ))}

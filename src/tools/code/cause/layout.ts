@@ -27,7 +27,7 @@ export const lostIn = ({ sent }: CauseStep, end: Micros): CauseMessage[] =>
 export function rowsOf({ run, cause: { steps }, at: end }: FailingRun): Row[] {
   const { hosts } = run.scenario as Scenario;
   const stops = run.interventions.flatMap((fault): Row[] => {
-    const kind = STOPS.find((one) => one === fault.kind);
+    const kind = STOPS.find((stop) => stop === fault.kind);
     if (!kind || !('host' in fault) || fault.at > end) return [];
     const replica = hosts.findIndex(({ id }) => id === fault.host);
     const isStep = steps.some(
@@ -72,7 +72,8 @@ export function fieldsOf({ json, kind }: Pick<CauseMessage, 'json' | 'kind'>): s
 
 /** Where a line of the tested code is after an edit above or below it. Undefined if it cannot be found. */
 export function lineNow(line: number, tested: string, source: string): number | undefined {
-  const [before, after] = [tested.split('\n'), source.split('\n')];
+  const before = tested.split('\n');
+  const after = source.split('\n');
   return [line, line + after.length - before.length].find(
     (one) => after[one - 1] === before[line - 1],
   );

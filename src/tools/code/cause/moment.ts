@@ -14,8 +14,10 @@ const hostsOf = ({ run }: FailingRun): string[] =>
 export const replicasAt = (failing: FailingRun, step: CauseStep) =>
   hostsOf(failing).map((host, replica) => {
     const steps = failing.trace.filter((one) => one.replica === replica && one.id <= step.id);
-    const crashes = failing.run.interventions.flatMap((one) =>
-      one.kind === 'crash' && one.host === host && one.at <= step.at ? one.at : [],
+    const crashes = failing.run.interventions.flatMap((intervention) =>
+      intervention.kind === 'crash' && intervention.host === host && intervention.at <= step.at
+        ? intervention.at
+        : [],
     );
     const last = steps.at(-1);
     return { host, steps, crashes, last, isDown: crashes.some((at) => at > (last?.at ?? 0)) };
@@ -24,7 +26,8 @@ export const replicasAt = (failing: FailingRun, step: CauseStep) =>
 /** The message that `step` handles and those that it sends stand out, as a scene's writes do. */
 export function lanesAt(failing: FailingRun, step: CauseStep): Diagram {
   const { trace } = failing;
-  const [from, until] = [Math.max(0, step.at - BEFORE), Math.min(step.at + AFTER, failing.at)];
+  const from = Math.max(0, step.at - BEFORE);
+  const until = Math.min(step.at + AFTER, failing.at);
   const lanes = replicasAt(failing, step).map(({ host, steps, crashes }) => {
     const states = [
       ...steps.map(({ at, declared }) => ({ at, role: declared?.role ?? ('replica' as const) })),

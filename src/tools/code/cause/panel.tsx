@@ -127,7 +127,13 @@ export function CausePanel({
   return (
     <>
       {labels && step.declared && (
-        <Logs {...{ text, labels, failing, step }} faultIndex={failure?.raft?.index} />
+        <Logs
+          text={text}
+          labels={labels}
+          failing={failing}
+          step={step}
+          faultIndex={failure?.raft?.index}
+        />
       )}
       <section
         className="code-help cause"
@@ -146,8 +152,10 @@ export function CausePanel({
           )}
         </div>
         <div ref={current} className="cause-current">
-          {failing.trace.some(({ sent }) => sent.length > 0) && <Lanes {...{ failing, step }} />}
-          <Step {...{ telling, step, onGoToLine }} />
+          {failing.trace.some(({ sent }) => sent.length > 0) && (
+            <Lanes failing={failing} step={step} />
+          )}
+          <Step telling={telling} step={step} onGoToLine={onGoToLine} />
         </div>
         <h3>{text.cause.keySteps}</h3>
         <KeySteps

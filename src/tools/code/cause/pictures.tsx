@@ -64,7 +64,8 @@ export function Logs({
         </span>
       ),
       cells: indexes.map((index) => {
-        const [entry, isCommitted] = [entries[index - 1], index <= commitIndex];
+        const entry = entries[index - 1];
+        const isCommitted = index <= commitIndex;
         return (
           entry && {
             ...termLook(entry.term, isCommitted ? 'confirmed' : 'waiting'),

@@ -127,7 +127,7 @@ function calmSentences(
   const { calm } = text.cause;
   const names = (replicas: readonly number[]) =>
     list(
-      replicas.map((one) => replicaName(telling, one)),
+      replicas.map((replica) => replicaName(telling, replica)),
       words.and,
     );
   const others = [...(failing.run.scenario as Scenario).hosts.keys()].filter(

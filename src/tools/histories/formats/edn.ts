@@ -371,7 +371,8 @@ export function ednKeyName(key: Edn): string {
 }
 
 function sortedElements(elements: Edn[]): Edn[] {
-  if (elements.every((one) => typeof one === 'number')) return elements.sort((a, b) => a - b);
+  if (elements.every((element) => typeof element === 'number'))
+    return elements.sort((a, b) => a - b);
   return elements
     .map((element) => ({ element, name: JSON.stringify(ordered(element)) }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))

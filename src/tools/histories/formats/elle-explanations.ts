@@ -21,7 +21,8 @@ function anomaliesIn(text: string): Quoted[][] {
   const matches = [...text.matchAll(QUOTED_TRANSACTION)];
   const anomalies: Quoted[][] = [];
   const names = new Set<string>();
-  let [line, counted] = [1, 0];
+  let line = 1;
+  let counted = 0;
   for (const [at, { 0: whole, 1: name = '', index }] of matches.entries()) {
     line += text.slice(counted, index).split('\n').length - 1;
     counted = index;

@@ -51,7 +51,8 @@ export function separateClients(
 ): SeparateClients | undefined {
   const latest = new Map<Process, { time: number; client: Process }>();
   const apart = events.map((event, at) => {
-    const [before, time] = [latest.get(event.process), times[at] ?? null];
+    const before = latest.get(event.process);
+    const time = times[at] ?? null;
     let client = before?.client ?? event.process;
     if (event.type === 'invoke' && time !== null) {
       if (before && time < before.time) client = `${event.process} from event ${at}`;
@@ -72,7 +73,8 @@ export function disorderOf(
   times: Stamps,
   indexes: Stamps,
 ): Disorder | null {
-  const [byTime, byIndex] = [backwardSteps(times), backwardSteps(indexes)];
+  const byTime = backwardSteps(times);
+  const byIndex = backwardSteps(indexes);
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
   if (byTime) return { field: 'time', ...byTime, orders: ordersBy(events, times) };
@@ -92,8 +94,10 @@ const MOST_LOGS = 8;
  */
 export function joinedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
   const logs: number[][] = [];
-  const [owners, latest] = [new Map<number, Process>(), new Map<Process, number>()];
-  let [previous, isInDoubt] = [Infinity, false];
+  const owners = new Map<number, Process>();
+  const latest = new Map<Process, number>();
+  let previous = Infinity;
+  let isInDoubt = false;
   for (const [at, { process }] of events.entries()) {
     const index = indexes[at] ?? null;
     if (index === null) continue;

@@ -69,8 +69,10 @@ const REGISTERS = ['register', 'cas-register', 'cas-jepsen', 'cas-strict'];
 export function showsEveryWrite(model: string, events: readonly RecordedEvent[]): boolean {
   const nameOf = ({ key }: RecordedEvent, value: unknown): string => JSON.stringify([key, value]);
   const written = new Set(
-    events.flatMap((one) =>
-      one.f === 'read' ? [] : nameOf(one, one.f === 'cas' ? [one.value].flat()[1] : one.value),
+    events.flatMap((event) =>
+      event.f === 'read'
+        ? []
+        : nameOf(event, event.f === 'cas' ? [event.value].flat()[1] : event.value),
     ),
   );
   const firstByKey = new Map<string | null, string>();
@@ -92,8 +94,8 @@ export function withShownKeysOnly(
   const isShown = new Map(
     [...byKey(events)].map(([key, own]) => [key, showsEveryWrite(model, own)]),
   );
-  return events.map((one) =>
-    one.type === 'invoke' || isShown.get(one.key) ? one : { ...one, type: 'fail' },
+  return events.map((event) =>
+    event.type === 'invoke' || isShown.get(event.key) ? event : { ...event, type: 'fail' },
   );
 }
 

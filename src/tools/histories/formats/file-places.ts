@@ -12,8 +12,13 @@ export function withFilePlaces(
   });
   return {
     ...explanation,
-    operations: explanation.operations.map((one) =>
-      one.at ? { ...one, inFile: { call: placeOf(one.at.call), end: placeOf(one.at.end) } } : one,
+    operations: explanation.operations.map((operation) =>
+      operation.at
+        ? {
+            ...operation,
+            inFile: { call: placeOf(operation.at.call), end: placeOf(operation.at.end) },
+          }
+        : operation,
     ),
   };
 }

@@ -157,7 +157,8 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   const changed = new Set<string | null>();
   const refused = refusedOnly(events);
   const early = new Set<number | string>();
-  const [seen, expected] = [new Map<string, unknown>(), new Map<string, unknown>()];
+  const seen = new Map<string, unknown>();
+  const expected = new Map<string, unknown>();
   const note = (values: Map<string, unknown>, value: unknown): unknown =>
     values.set(JSON.stringify(value), value);
   for (const { process, type, f, key, value } of events) {
@@ -183,7 +184,8 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();
   const tried = new Set<string>();
-  const [failed, others] = [new Set<string>(), new Set<string>()];
+  const failed = new Set<string>();
+  const others = new Set<string>();
   for (const event of events) {
     const { process, type, f } = event;
     if (type === 'invoke' && isChange(event)) {

@@ -117,7 +117,9 @@ export class JsonLines implements HistoryParser {
     if (values.length > 0 && !values.includes(undefined))
       return values.flatMap((value, nth) => this.read(parts[nth]!, spans[nth]!.line, value));
     if (!this.isEmpty || !/^\s*[[{]+\s*$/.test(lines[0]!))
-      return lines.flatMap((one, nth) => (one === '' ? [] : this.readAlone(one, firstLine + nth)));
+      return lines.flatMap((line, nth) =>
+        line === '' ? [] : this.readAlone(line, firstLine + nth),
+      );
     this.isEmpty = false;
     this.isAbandoned = true;
     const record = broken(new RecordError('spread', firstLine), this.options.name);
@@ -156,16 +158,16 @@ export class JsonLines implements HistoryParser {
       const lineOf = (nth: number): number => (hasSpans ? spans[nth]!.line : line);
       if (items.length > 0 && items.every(isPorcupine)) {
         if (this.firstError === null)
-          items.forEach((one, nth) => this.operations.add(one, lineOf(nth)));
+          items.forEach((item, nth) => this.operations.add(item, lineOf(nth)));
         return [];
       }
       if (hasSpans && holdsHistories)
-        return spans.flatMap((one, nth) =>
-          this.read(text!.slice(one.start, one.end), one.line, items[nth]),
+        return spans.flatMap((span, nth) =>
+          this.read(text!.slice(span.start, span.end), span.line, items[nth]),
         );
       if (hasSpans) {
         const builder = new HistoryBuilder();
-        items.forEach((one, nth) => builder.add(rawEvent(one, lineOf(nth)), lineOf(nth)));
+        items.forEach((item, nth) => builder.add(rawEvent(item, lineOf(nth)), lineOf(nth)));
         const name = this.listCount++ === 0 ? this.options.name : id;
         return [buildRecord(builder, { ...this.options, name }, 'jsonl', line)];
       }
@@ -212,8 +214,8 @@ export class JsonLines implements HistoryParser {
     try {
       events.forEach((event, at) => builder.add(rawEvent(event, at), at));
       const built = builder.build(metadata, 'jsonl', 0);
-      const warnings = built.warnings.map((one) =>
-        one.line === null ? one : { ...one, line, eventIndex: one.line },
+      const warnings = built.warnings.map((warning) =>
+        warning.line === null ? warning : { ...warning, line, eventIndex: warning.line },
       );
       return { kind: 'history', id, line, ...built, warnings, eventLines: null };
     } catch (error) {

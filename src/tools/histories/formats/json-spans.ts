@@ -28,7 +28,10 @@ export interface JsonSpan {
 /** The lists and objects that lie within `depth` others. `text` begins on `firstLine`. */
 export function spansIn(text: string, depth: number, firstLine: number): JsonSpan[] {
   const spans: JsonSpan[] = [];
-  let [open, start, line, nextBreak] = [0, 0, firstLine, text.indexOf('\n')];
+  let open = 0;
+  let start = 0;
+  let line = firstLine;
+  let nextBreak = text.indexOf('\n');
   visitBrackets(text, (step, at) => {
     if (step > 0 && open === depth) start = at;
     open += step;

@@ -32,7 +32,7 @@ const inEach =
     if (!Array.isArray(value)) return value;
     // The two forms of a set are sorted differently.
     const elements = exactElements(form);
-    if (elements) return elements.map((one) => replace(plainOf(one), one));
+    if (elements) return elements.map((element) => replace(plainOf(element), element));
     return Array.isArray(form) ? value.map((one, at) => replace(one, form[at])) : value;
   };
 
@@ -76,7 +76,8 @@ export function withLookalikesApart(
   const firstForms = new Map<string, string>();
   const alike = new Set<string>();
   replaced((value, form) => {
-    const [name, text] = [JSON.stringify(value), exactText(form)];
+    const name = JSON.stringify(value);
+    const text = exactText(form);
     if (!firstForms.has(name)) firstForms.set(name, text);
     else if (firstForms.get(name) !== text) alike.add(name);
   });

@@ -136,7 +136,8 @@ export type HistoryFormat = 'jsonl' | 'edn' | 'log';
 /** Infers the model from micro-operation names: Elle uses `r` and `w`, Knossos `read` and `write`. */
 function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
   let model: RecordedModel = 'multi-register';
-  let [readsLists, writes] = [false, false];
+  let readsLists = false;
+  let writes = false;
   for (const event of events) {
     const steps = withWholeSteps(event.value);
     for (const [f, , value] of isTransaction(steps) ? steps : []) {
@@ -169,7 +170,7 @@ export function asRegister(events: readonly RecordedEvent[], named: RecordedMode
   if (
     !named &&
     events.every(
-      (one) => (one.f === 'get' && one.value === null) || misfit('kv-append', one) === null,
+      (event) => (event.f === 'get' && event.value === null) || misfit('kv-append', event) === null,
     )
   )
     return null;

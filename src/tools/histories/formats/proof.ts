@@ -59,6 +59,8 @@ export function explanationOf(
   if (!witness) return firstBad === null ? null : explainUnproven(firstBad, operations);
   const proof = explainHistory(witness, operations);
   const flaw = 'anomalies' in judgement ? flawOfAnomaly(judgement.anomalies[0]?.name) : null;
-  const members = proof.operations.map((one) => (history.isUntimed ? { ...one, at: null } : one));
+  const members = proof.operations.map((operation) =>
+    history.isUntimed ? { ...operation, at: null } : operation,
+  );
   return { ...proof, operations: members, flaw: flaw ?? proof.flaw };
 }

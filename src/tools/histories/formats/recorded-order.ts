@@ -36,7 +36,10 @@ export function indexOf({ otherFields }: RawEvent): number | null {
  * more than a thousandth of their range.
  */
 export function backwardSteps(stamps: readonly (number | null)[]) {
-  let [earliest, latest, largest, at] = [Infinity, -Infinity, 0, -1];
+  let earliest = Infinity;
+  let latest = -Infinity;
+  let largest = 0;
+  let at = -1;
   for (const [position, stamp] of stamps.entries()) {
     if (stamp === null) continue;
     if (stamp < latest && at < 0) at = position;
@@ -123,7 +126,8 @@ const isCall = ({ type }: RawEvent): boolean => String(type).trim().toLowerCase(
 function takeTurns(events: readonly RawEvent[]): boolean {
   const isOpen = new Map<unknown, boolean>();
   return events.every((event) => {
-    const [was, calls] = [isOpen.get(event.process), isCall(event)];
+    const was = isOpen.get(event.process);
+    const calls = isCall(event);
     if (was !== undefined || calls) isOpen.set(event.process, calls);
     return was !== calls;
   });

@@ -58,7 +58,9 @@ export function waitsOfRecording(text: string) {
     return from === undefined || line.type === 'invoke' ? [] : { ...line, from };
   });
   const medianMs = (f: string): number => {
-    const answered = requests.filter((one) => one.f === f && one.type === 'ok' && one.time < cut);
+    const answered = requests.filter(
+      (request) => request.f === f && request.type === 'ok' && request.time < cut,
+    );
     const times = Float64Array.from(answered, ({ from, time }) => time - from).sort();
     return times[Math.ceil(times.length / 2) - 1]! / NANOS_PER_MS;
   };

@@ -47,7 +47,8 @@ const MOST_TRIES = 120;
 function clashOf(whole: Restriction) {
   const all = whole.history.events.flatMap(elementsOf);
   let elements = [...new Map(all.map((one) => [nameOf(one), one])).values()];
-  let [part, tries] = [whole, 0];
+  let part = whole;
+  let tries = 0;
   for (
     let piece = Math.ceil(elements.length / 2);
     piece > 0;
@@ -60,8 +61,10 @@ function clashOf(whole: Restriction) {
         explained: false,
         maxSteps: STEPS_PER_TRY,
       });
-      if (verdict === 'violated') [part, elements] = [smaller, rest];
-      else at += piece;
+      if (verdict === 'violated') {
+        part = smaller;
+        elements = rest;
+      } else at += piece;
     }
   }
   return { ...part, elements };

@@ -69,7 +69,8 @@ export class Nemesis {
   }
 
   add(raw: RawEvent): void {
-    const [{ f }, time] = [raw, timeOf(raw)];
+    const { f } = raw;
+    const time = timeOf(raw);
     if (typeof f !== 'string' || time === null) return;
     const isSecond = this.acting === f;
     this.acting = isSecond ? null : f;

@@ -67,7 +67,7 @@ function repairsOf(simulation: Simulation, { members }: Calm): Intervention[] {
       action: 'release',
       message: nameAmong(scenario, flight, flights),
     }));
-  return [...releases, ...onPairs.filter((one) => one.pairs.length > 0)];
+  return [...releases, ...onPairs.filter((pair) => pair.pairs.length > 0)];
 }
 
 /** The patient client of each member comes first, and the other asks while that one waits. */
@@ -95,7 +95,7 @@ function hasProgress({ history, replicas }: Simulation, { from, members, change 
   return states.some(
     ({ role, term }) =>
       role === 'leader' &&
-      isMajority(states.filter((one) => one.term === term).length, replicas.length),
+      isMajority(states.filter((state) => state.term === term).length, replicas.length),
   );
 }
 

@@ -110,7 +110,7 @@ export const keepsOwnWrites: Goal = ({ history }) => {
 /** Reads agree once the last repair and the last write lie `GRACE` back. */
 export const converges: Goal = ({ run, history, scenario }) => {
   const changes = run.interventions.filter(
-    (one) => one.kind !== 'invoke' || one.request.kind !== 'check',
+    (intervention) => intervention.kind !== 'invoke' || intervention.request.kind !== 'check',
   );
   const quietFrom = (changes.at(-1)?.at ?? 0) + timeLimitsOf(scenario).grace;
   const [first, ...later] = history.filter(({ invokedAt, seen }) => seen && invokedAt >= quietFrom);

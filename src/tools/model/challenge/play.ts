@@ -137,7 +137,8 @@ function joinPairs(steps: readonly Step[]): Step[] {
 
 /** Removes steps for as long as the run fails in the same way. It stops at either limit. */
 export function shrink(trial: Trial, first: Played, limits: ShrinkLimits): Played {
-  let [smallest, events] = [first, 0];
+  let smallest = first;
+  let events = 0;
   const stillFails = (steps: readonly Step[]): boolean => {
     if (events > limits.events) return false;
     const played = play({ ...trial, steps: joinPairs(steps) });

@@ -20,7 +20,7 @@ const DEADLINE = SECOND;
 
 /** `DEADLINE` and `GRACE` for a run that may have been slowed. */
 export function timeLimitsOf({ clients }: Scenario) {
-  const deadline = Math.min(...clients.map((one) => one.deadline));
+  const deadline = Math.min(...clients.map((client) => client.deadline));
   return { deadline, grace: (deadline / DEADLINE) * GRACE };
 }
 

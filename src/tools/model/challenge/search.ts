@@ -289,7 +289,7 @@ export function* search(
     events,
     behaviours,
     faults,
-    properties: properties.filter((one) => evidence.isTested(one)),
+    properties: properties.filter((property) => evidence.isTested(property)),
     excusedRuns: evidence.excusedRuns,
     ...(among && { calms: { runs: calms.runs, among } }),
     fixedOnly: fixedRuns > 0 ? rules.fixedOnly : null,

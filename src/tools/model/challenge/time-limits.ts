@@ -22,7 +22,10 @@ export const missesTimeLimit = ({ failure }: Played): boolean =>
 export function slowed(trial: Trial, factor: number): Trial {
   const { run, steps, until } = trial;
   const scenario = run.scenario as Scenario;
-  const clients = scenario.clients.map((one) => ({ ...one, deadline: one.deadline * factor }));
+  const clients = scenario.clients.map((client) => ({
+    ...client,
+    deadline: client.deadline * factor,
+  }));
   return {
     ...trial,
     run: { ...run, scenario: { ...scenario, clients } },

@@ -106,7 +106,8 @@ const isCheaper = (a: Estimate, b: Estimate): boolean =>
 
 /** `gapAt` is how much more the rival costs, which is linear in the hours of isolation. */
 function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost['breakEven'] {
-  const [first, last] = [gapAt(0), gapAt(most)];
+  const first = gapAt(0);
+  const last = gapAt(most);
   const more = first.low > 0 && last.high < 0;
   if (!more && !(first.high < 0 && last.low > 0)) return null;
   const zero = (bound: keyof Estimate) => (most * first[bound]) / (first[bound] - last[bound]);

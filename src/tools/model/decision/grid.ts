@@ -134,7 +134,8 @@ function availabilityOf(figures: readonly SiteFigures[]) {
   const reads = figures.flatMap(({ readMs }) => readMs);
   const writes = figures.flatMap(({ writeMs }) => writeMs);
   const availability = answeredShare([...reads, ...writes]);
-  const [readAvailability, writeAvailability] = [answeredShare(reads), answeredShare(writes)];
+  const readAvailability = answeredShare(reads);
+  const writeAvailability = answeredShare(writes);
   const worse = Math.min(readAvailability ?? 1, writeAvailability ?? 1);
   return {
     availability,
@@ -148,7 +149,7 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
   const sites = runs[0]!.sites.map((_, site): SiteSummary => {
     const figures = runs.map((run) => run.sites[site]!);
     const requests = sum(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length);
-    const byRun = figures.flatMap((one) => availabilityOf([one]).availability ?? []);
+    const byRun = figures.flatMap((figure) => availabilityOf([figure]).availability ?? []);
     return {
       ...countsOf(figures),
       ...availabilityOf(figures),

@@ -105,7 +105,8 @@ export function* measureLoad({
   readonly decision: DecisionInput;
   readonly level: DecisionLevel;
 }): Generator<LoadPoint> {
-  let [held, failed] = [0, Infinity];
+  let held = 0;
+  let failed = Infinity;
   for (let left = BISECTIONS; left > 0;) {
     if (failed < Infinity) left--;
     const rate = failed < Infinity ? (held + failed) / 2 : 2 * held || FIRST_RATE;

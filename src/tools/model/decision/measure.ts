@@ -73,7 +73,8 @@ function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally):
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {
     for (const { slot } of simulation.replicas) {
-      let [version, child] = [simulation.held(slot, key)?.id, GRID_RUN_END];
+      let version = simulation.held(slot, key)?.id;
+      let child = GRID_RUN_END;
       while (version !== undefined && !surviving.has(version)) {
         surviving.add(version);
         const write = simulation.operation(version)!;
@@ -103,11 +104,12 @@ function doubledIn(history: readonly OperationRecord[]): Set<OperationId> {
 }
 
 function outageMsOf(requests: readonly OperationRecord[]): number {
-  let [since, longest] = [Infinity, 0];
-  for (const one of requests) {
-    if (one.outcome === null || one.invokedAt < FAILURE_SPAN.from) continue;
-    longest = Math.max(longest, one.invokedAt - since);
-    since = isServed(one) ? Infinity : Math.min(since, one.invokedAt);
+  let since = Infinity;
+  let longest = 0;
+  for (const request of requests) {
+    if (request.outcome === null || request.invokedAt < FAILURE_SPAN.from) continue;
+    longest = Math.max(longest, request.invokedAt - since);
+    since = isServed(request) ? Infinity : Math.min(since, request.invokedAt);
   }
   return longest / 1000;
 }
@@ -157,7 +159,10 @@ function workOf(
 ): number[] {
   const reads = requests.filter(isRead).length;
   const weights = new Map(
-    requests.map((one) => [one.id, 0.5 / (isRead(one) ? reads : requests.length - reads)]),
+    requests.map((request) => [
+      request.id,
+      0.5 / (isRead(request) ? reads : requests.length - reads),
+    ]),
   );
   return requestsByReplica.map((ids) => sum(ids, (id) => weights.get(id) ?? 0));
 }

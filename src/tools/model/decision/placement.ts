@@ -39,7 +39,8 @@ export function servingSitesOf(decision: DecisionInput): number[] {
 /** The data centre in which a Raft leader gives the lowest mean write latency. Never a witness. */
 export function leaderSiteOf(decision: DecisionInput): number {
   const { sites, roundTripsMs: trips } = decision;
-  const [homes, order] = [homeSitesOf(decision), canonicalOrderOf(decision)];
+  const homes = homeSitesOf(decision);
+  const order = canonicalOrderOf(decision);
   const meanFrom = (leader: number): number => {
     const toReplicas = sites
       .flatMap(({ replicas }, i) => Array.from({ length: replicas }, () => trips[leader]![i]!))

@@ -81,7 +81,8 @@ function firstChange(
   to: number,
   hasChanged: (hours: number) => boolean,
 ): number | null {
-  let [same, next] = [from, from];
+  let same = from;
+  let next = from;
   for (let step = MINUTE; !hasChanged(next); step *= 1.25) {
     if (next === to) return null;
     same = next;
@@ -103,8 +104,8 @@ function rivalOf(
   chosen: LevelRanking,
 ) {
   const { hours } = plan.decision;
-  const fitting = standings.flatMap((one, row) =>
-    one.ruledOutBecause ? [] : { one, unanswered: unansweredOf(cells[row]!) },
+  const fitting = standings.flatMap((standing, row) =>
+    standing.ruledOutBecause ? [] : { one: standing, unanswered: unansweredOf(cells[row]!) },
   );
   const crossings = TROUBLES.flatMap((kind) => {
     const winnerAt = (changed: number): DecisionLevel => {
@@ -148,7 +149,9 @@ export function recommend(
     };
   }
   const [mostAvailableUnsafe = null] = standings
-    .filter((one) => one.ruledOutBecause && !one.shortfall && beats(one, chosen))
+    .filter(
+      (standing) => standing.ruledOutBecause && !standing.shortfall && beats(standing, chosen),
+    )
     .toSorted(byHours);
   return {
     standings,

@@ -40,7 +40,7 @@ function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
   if (!usesPaxos(slow.level)) return [deadlines];
   const wanted = twoFigures(QUIETER * Math.max(realKeysOf(plan), 2 * rate));
   const keys = Math.min(DECISION_LIMITS.keys, Math.ceil(wanted));
-  return [[{ keys }], deadlines, deadlines.map((one) => ({ ...one, keys }))];
+  return [[{ keys }], deadlines, deadlines.map((deadline) => ({ ...deadline, keys }))];
 }
 
 /** `calmOf` measures a plan of one level with no failure. While it returns null, so does this. */

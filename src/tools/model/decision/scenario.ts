@@ -75,7 +75,9 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
   );
   const longest = Math.max(...pairs.map(([i, j]) => oneWay(i, j)));
   const links = pairs.map(([i, j]): Fibre => {
-    const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
+    const a = hubs[i]!.id;
+    const b = hubs[j]!.id;
+    const latency = constant(oneWay(i, j));
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
     // Routing minimises `latency`, so give all links the same value to keep messages on the direct link. The real delay
     // is set per message class, in `classes`.
@@ -147,7 +149,8 @@ export interface RunShape {
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, endTime } = shape;
-  const [order, homes] = [canonicalOrderOf(decision), homeSitesOf(decision)];
+  const order = canonicalOrderOf(decision);
+  const homes = homeSitesOf(decision);
   const { hubs, hostsAt, sites, fibres } = networkOf(decision, order);
   const prefix = KEY_PREFIX[data];
   const keys = Array.from({ length: shape.keyCount }, (_, i) => `${prefix}${i + 1}`);

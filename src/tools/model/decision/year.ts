@@ -19,7 +19,10 @@ export const TROUBLES: readonly TroubleKind[] = [
  */
 export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.hours): number[] {
   const each = Object.fromEntries(
-    TROUBLES.map((kind) => [kind, hours[kind] / columns.filter((one) => one.kind === kind).length]),
+    TROUBLES.map((kind) => [
+      kind,
+      hours[kind] / columns.filter((column) => column.kind === kind).length,
+    ]),
   );
   const failing = columns.map(({ kind }) => each[kind] ?? 0);
   return failing.with(0, Math.max(0, HOURS_A_YEAR - sum(failing, Number)));

@@ -84,7 +84,8 @@ export function fitOf(
 ): ExperimentFit {
   if (seen === null) return 'open';
   if (tolerance === 0) return seen.value === value ? 'fits' : 'differs';
-  const [from, to] = [value * (1 - tolerance), value * (1 + tolerance)];
+  const from = value * (1 - tolerance);
+  const to = value * (1 + tolerance);
   if (seen.low > to || seen.high < from) return 'differs';
   const sure = seen.high - seen.low <= to - from;
   return sure && seen.value >= from && seen.value <= to ? 'fits' : 'open';

@@ -80,7 +80,7 @@ function election(simulation: Simulation, { records }: Notes): Series {
 function operations(simulation: Simulation): Series {
   const { history, scenario } = simulation;
   const { read, write } = latencies(history);
-  const ms = (micros: readonly Micros[]): number[] => micros.map((each) => each / 1000);
+  const ms = (micros: readonly Micros[]): number[] => micros.map((micro) => micro / 1000);
   const missed = readBack(history, (client) => scenario.clients[client]?.follows?.after);
   return {
     read: ms(read),

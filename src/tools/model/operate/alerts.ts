@@ -34,11 +34,13 @@ function failingSpans(
   requests: readonly DueRequest[],
   failedAt: (one: DueRequest) => Micros | null,
 ): Span[] {
-  const events = requests.flatMap((one) => {
-    const at = failedAt(one);
+  const events = requests.flatMap((request) => {
+    const at = failedAt(request);
     return [
-      ...(at === null ? [] : [{ one, at, isAnswer: false }]),
-      ...(one.state === 'answered' ? [{ one, at: one.settledAt, isAnswer: true }] : []),
+      ...(at === null ? [] : [{ one: request, at, isAnswer: false }]),
+      ...(request.state === 'answered'
+        ? [{ one: request, at: request.settledAt, isAnswer: true }]
+        : []),
     ];
   });
   const spans: Span[] = [];
@@ -46,7 +48,8 @@ function failingSpans(
   const newestAnswered = new Map<string, Micros>();
   for (const { one, at, isAnswer } of events.sort((a, b) => a.at - b.at)) {
     const { request, dueAt } = one;
-    const [stream, sender] = [streamOf(request), `${request.client} ${request.op.f === 'read'}`];
+    const stream = streamOf(request);
+    const sender = `${request.client} ${request.op.f === 'read'}`;
     const newest = newestAnswered.get(stream) ?? -1;
     if (isAnswer) {
       newestAnswered.set(stream, Math.max(newest, dueAt));

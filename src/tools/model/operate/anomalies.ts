@@ -50,13 +50,14 @@ export function byOutcome(simulation: Simulation, wrong: ReadonlyMap<OperationId
 export function anomaliesOf({ simulation, audit }: Watch, measures: Measures) {
   const invariants: readonly InvariantResult[] = invariantsOf(simulation, measures, audit);
   const promised = (name: string): string | null =>
-    invariants.some((one) => one.name === name && one.promised) ? name : null;
+    invariants.some((invariant) => invariant.name === name && invariant.promised) ? name : null;
   const serviceOf = (id: OperationId): string => simulation.operation(id)!.service;
   const where = (property: string): Set<string> =>
     new Set(
       Object.keys(simulation.scenario.services).filter((id) => declares(simulation, id, property)),
     );
-  const [linearizable, fresh] = [where('serial-is-linearizable'), where('quorum-reads-are-fresh')];
+  const linearizable = where('serial-is-linearizable');
+  const fresh = where('quorum-reads-are-fresh');
   for (const { cause, inherited, blame } of measures.violations)
     if (cause.kind === 'bug' && !inherited) linearizable.add(serviceOf(blame));
   const ordered = (id: OperationId): string | null =>

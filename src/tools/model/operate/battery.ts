@@ -29,7 +29,9 @@ import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 import { majorityOf } from '../../../engine/quorum.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
 
-const [FROM, TO, END] = [5 * SECOND, 20 * SECOND, 30 * SECOND];
+const FROM = 5 * SECOND;
+const TO = 20 * SECOND;
+const END = 30 * SECOND;
 /** Upper limit on how long a test run waits for pending requests after its faults are repaired. */
 const WAIT_MAX = 180 * SECOND;
 const SPIKE = 10;
@@ -118,10 +120,8 @@ function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
   return scenario.fibres
     .filter(({ id }) => long.length === 0 || long.includes(id))
     .flatMap(({ id, latency }) => {
-      const [path, value] = [
-        `fibres.${id}.extra`,
-        Math.round((SPIKE - 1) * typicalOf(latency).median),
-      ];
+      const path = `fibres.${id}.extra`;
+      const value = Math.round((SPIKE - 1) * typicalOf(latency).median);
       if (value === 0) return [];
       return [
         { kind: 'set', at: from, path, value },

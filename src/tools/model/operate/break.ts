@@ -32,7 +32,10 @@ const GRAIN: Micros = 100_000;
  * A random fault starts between `FIRST` (after the first election) and `LAST_START`, and lasts at most `LONGEST`. The
  * run continues until `END`, so that the replicas can converge.
  */
-const [FIRST, LAST_START, LONGEST, END] = [2 * SECOND, 3 * SECOND, 6 * SECOND, 12 * SECOND];
+const FIRST = 2 * SECOND;
+const LAST_START = 3 * SECOND;
+const LONGEST = 6 * SECOND;
+const END = 12 * SECOND;
 const FAULTS_MAX = 4;
 const PHONES_MAX = 4;
 
@@ -192,7 +195,7 @@ function shrunk(
   };
   const dropPhones = (): void => {
     for (const client of new Set(trial.requests.map(clientOf)))
-      accepts({ requests: trial.requests.filter((one) => clientOf(one) !== client) });
+      accepts({ requests: trial.requests.filter((request) => clientOf(request) !== client) });
   };
   const shorten = (isMoved: (at: number) => boolean, ends: readonly ('to' | 'from')[]): void => {
     for (let step = 64 * GRAIN; step >= GRAIN; step /= 2) {
@@ -276,9 +279,10 @@ export function* searchForBreak({
   const runOf = ({ seed, faults, requests }: FaultTrial): Run => ({
     ...base,
     seed,
-    interventions: [...faults.flatMap((one) => interventionsOf(one, scenario)), ...requests].sort(
-      (a, b) => a.at - b.at,
-    ),
+    interventions: [
+      ...faults.flatMap((fault) => interventionsOf(fault, scenario)),
+      ...requests,
+    ].sort((a, b) => a.at - b.at),
   });
   let hadRequests = false;
   const reached = (trial: FaultTrial): Incident | null => {
@@ -294,7 +298,8 @@ export function* searchForBreak({
     if (reached(drawn)) {
       const trial = shrunk(drawn, goal, reached);
       const { faults, requests } = trial;
-      const [incident, until] = [reached(trial)!, endOf(trial)];
+      const incident = reached(trial)!;
+      const until = endOf(trial);
       const shown = goal === 'violation' && incident.firstViolation;
       const showAt = shown ? shown.at + GRAIN : until;
       counterexample = {

@@ -84,7 +84,8 @@ export class Connectivity implements RunObserver {
   startOfLatestPeriod(holds: (epoch: ConnectivityPeriod) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
     if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;
-    return this.epochs[this.epochs.findLastIndex((one, at) => at < last && !holds(one)) + 1]!.since;
+    return this.epochs[this.epochs.findLastIndex((epoch, at) => at < last && !holds(epoch)) + 1]!
+      .since;
   }
 
   /** True if replica `to` is live and can exchange messages with replica `from` in both directions. */
@@ -98,7 +99,8 @@ export class Connectivity implements RunObserver {
     from: Slot,
     to: Slot,
   ): boolean {
-    const [a, b] = [this.world.slots[from]!, this.world.slots[to]!];
+    const a = this.world.slots[from]!;
+    const b = this.world.slots[to]!;
     const isBetween = ([x, y]: HostPair): boolean =>
       (x === a.host && y === b.host) || (x === b.host && y === a.host);
     return (
@@ -156,7 +158,9 @@ export class Connectivity implements RunObserver {
     };
     const hasMajority = ({ slot, service }: ReplicaView): boolean =>
       formsMajority(
-        replicas.filter((one) => one.service === service && this.reaches(network, slot, one.slot)),
+        replicas.filter(
+          (replica) => replica.service === service && this.reaches(network, slot, replica.slot),
+        ),
         '',
       );
     const all = replicas.filter(

@@ -52,19 +52,20 @@ export function longestDowntime(
     if (state === 'unanswered' || isInStall(one)) return true;
     // Time in a waiting room that keeps moving is latency.
     if (!isSent(request)) return false;
-    const [waited, least] = [settledAt - request.invokedAt, THRESHOLDS.outage];
+    const waited = settledAt - request.invokedAt;
+    const least = THRESHOLDS.outage;
     return (
       settledAt > request.deadline ||
       (waited >= least && waited >= watch.baseline.stallThreshold(request, least))
     );
   };
-  const spans = requests.flatMap((one) => {
-    const { place, service, replica, op } = one.request;
-    const isHit = hasFailed(one);
-    if (!isHit && one.state === 'waiting') return [];
-    const since = isHit ? countedSince(watch, one, excluded) : one.dueAt;
+  const spans = requests.flatMap((request) => {
+    const { place, service, replica, op } = request.request;
+    const isHit = hasFailed(request);
+    if (!isHit && request.state === 'waiting') return [];
+    const since = isHit ? countedSince(watch, request, excluded) : request.dueAt;
     const [invokedAt, finishedAt] =
-      since === null ? [one.dueAt, one.dueAt] : [since, one.waitedUntil];
+      since === null ? [request.dueAt, request.dueAt] : [since, request.waitedUntil];
     return {
       place,
       service,

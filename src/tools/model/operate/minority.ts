@@ -36,7 +36,7 @@ export function planSplit(
   const cutAround = (side: readonly FailureDomain[]) => {
     const faults = cutOff(scenario, side, span);
     const minorityHosts = side.flatMap(({ hosts }) => hosts);
-    const links = faults.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
+    const links = faults.flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : []));
     const parts = sidesOf(scenario, links).filter(({ hosts }) =>
       hosts.some((id) => peers.includes(id)),
     );

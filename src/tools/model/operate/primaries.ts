@@ -35,10 +35,12 @@ export class SplitBrainObserver implements RunObserver {
     Object.keys(this.scenario.services).forEach((service, index) => {
       const rivals = rivalPrimaries(this.replicas().filter((one) => one.service === index));
       const hosts = rivals.map(({ host }) => this.scenario.hosts[host]!.id);
-      const open = this.splitBrains.find((one) => one.service === service && one.until === null);
+      const open = this.splitBrains.find(
+        (brain) => brain.service === service && brain.until === null,
+      );
       if ((open?.hosts ?? []).join() === hosts.join()) return;
       this.splitBrains = [
-        ...this.splitBrains.map((one) => (one === open ? { ...one, until: now } : one)),
+        ...this.splitBrains.map((brain) => (brain === open ? { ...brain, until: now } : brain)),
         ...(hosts.length > 0 ? [{ service, hosts, since: now, until: null }] : []),
       ];
     });

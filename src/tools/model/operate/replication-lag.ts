@@ -22,7 +22,8 @@ const appliedBy = ({ protocol, state }: ReplicaView): number => protocol.facts(s
 function targetOf(running: readonly ReplicaView[]): CatchUpTarget['isReached'] {
   if (running[0]!.protocol.agreesBy !== 'versions') {
     const surviving = onSurvivingBranch(running);
-    const [branch, furthest] = [branchOf(surviving[0]!), Math.max(...surviving.map(appliedBy))];
+    const branch = branchOf(surviving[0]!);
+    const furthest = Math.max(...surviving.map(appliedBy));
     return (replica) => (branchOf(replica) - branch || appliedBy(replica) - furthest) >= 0;
   }
   const newest = new Map<string, HeldVersion[]>();

@@ -25,7 +25,8 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     .flatMap(({ state, settledAt }) => (state === 'answered' ? settledAt : []))
     .sort((a, b) => a - b);
   const stalls: Stall[] = [];
-  let [next, previous] = [0, 0];
+  let next = 0;
+  let previous = 0;
   let outstanding: DueRequest | null = null;
   for (const end of [...answers, Infinity]) {
     // Of the requests that outlast the previous answer, the longest-lived stands for all.
@@ -41,7 +42,8 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     if (due.length === 0 || Math.min(end, outstanding!.waitedUntil) - since < least) continue;
     const { request } = due[0]!;
     const limit = limits.stallThreshold(request, least);
-    let [detectableAt, until] = [Infinity, since];
+    let detectableAt = Infinity;
+    let until = since;
     for (const one of due) {
       // A request made after the limit must itself fail or stall: one refusal followed by idle time is no outage.
       const showsAt =

@@ -185,7 +185,9 @@ export function whyWithinReach(watched: RunObservers, record: OperationRecord): 
   const isLeaderless = (service: number): boolean => {
     const { slots } = connectivity.world.services[service]!;
     const elects = slots.some((one) => (simulation.facts(one)?.role ?? 'member') !== 'member');
-    return elects && epochs.some(({ leaders }) => !leaders.some((one) => slots.includes(one)));
+    return (
+      elects && epochs.some(({ leaders }) => !leaders.some((leader) => slots.includes(leader)))
+    );
   };
   const isQueued = ({ queueDelayByService }: RunObservers['ticks'][number]): boolean =>
     services.some((service) => queueDelayByService[service]! > QUEUE_SHARE * (to - from));

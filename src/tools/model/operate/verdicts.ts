@@ -95,9 +95,9 @@ export const batteryRunsOf = (
   });
 
 function worstVerdictsOf(runs: readonly BatteryRun[], targets: Targets) {
-  const worst = VERDICTS.find((verdict) => runs.some((one) => one.verdict === verdict));
+  const worst = VERDICTS.find((verdict) => runs.some((run) => run.verdict === verdict));
   const availability = AVAILABILITY_VERDICTS.find((verdict) =>
-    runs.some((one) => availabilityVerdictOf(one, targets) === verdict),
+    runs.some((run) => availabilityVerdictOf(run, targets) === verdict),
   );
   return { verdict: worst ?? 'untested', availability: availability ?? 'untested' };
 }
@@ -148,9 +148,9 @@ export interface ChecklistAnswer {
 /** The site with the lowest availability, if any had requests. */
 export const worstSiteOf = ({ sites }: Incident) =>
   sites
-    .map((one) => ({
-      site: one.site,
-      share: answeredShareOf({ ...one, unanswered: one.unanswered.length + one.notSent }) ?? 0,
+    .map((site) => ({
+      site: site.site,
+      share: answeredShareOf({ ...site, unanswered: site.unanswered.length + site.notSent }) ?? 0,
     }))
     .sort((a, b) => a.share - b.share)[0];
 

@@ -22,7 +22,9 @@ export interface Calm {
 
 /** Applies `settings` to the run and resolves its scenario. Null if they make the run invalid. */
 export function resolvedWith(run: Run, settings: readonly Setting[]): Calm | null {
-  const others = run.settings.filter(({ path }) => settings.every((one) => one.path !== path));
+  const others = run.settings.filter(({ path }) =>
+    settings.every((setting) => setting.path !== path),
+  );
   const changed = { ...run, settings: [...others, ...settings] };
   const scenario = resolveScenario(changed);
   return scenario.ok ? { run: changed, scenario: scenario.value } : null;
@@ -38,7 +40,10 @@ const OFF_MAX = 32;
 
 /** Returns the run without some of its interventions and timeline entries; null if the rest is invalid without them. */
 export function withoutEvents(given: Run, isDropped: (one: Intervention) => boolean): Calm | null {
-  const run = { ...given, interventions: given.interventions.filter((one) => !isDropped(one)) };
+  const run = {
+    ...given,
+    interventions: given.interventions.filter((intervention) => !isDropped(intervention)),
+  };
   const written = writtenScenario(run);
   if (!written.ok) throw new Error(`${written.problem.path}: ${written.problem.kind}`);
   const { timeline } = written.value;

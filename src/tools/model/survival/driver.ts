@@ -51,7 +51,7 @@ export class ProbeDriver {
   }
 
   apply(interventions: readonly Intervention[]): void {
-    for (const one of interventions) this.simulation.replay(one);
+    for (const intervention of interventions) this.simulation.replay(intervention);
     this.script.push(...interventions);
     this.simulation.runUntil(this.simulation.now + 1);
   }

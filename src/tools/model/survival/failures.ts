@@ -9,8 +9,8 @@ import type { Failure, FailureFamily } from './table.ts';
 function cablesOf(scenario: Scenario): Failure[] {
   const domains = domainsIn(scenario);
   const cables = scenario.fibres.flatMap(({ id: fibre, a, b }): Failure[] => {
-    const sites = domains.flatMap((one) =>
-      one.sites.includes(a) || one.sites.includes(b) ? one.id : [],
+    const sites = domains.flatMap((domain) =>
+      domain.sites.includes(a) || domain.sites.includes(b) ? domain.id : [],
     );
     return sites.length > 1 ? [{ kind: 'apart', sites, fibre }] : [];
   });
@@ -108,5 +108,6 @@ const REPAIRS = { crash: 'restart', pause: 'resume', cut: 'heal', block: 'unbloc
 
 export const repairsOf = (faults: readonly Intervention[], at: Micros): Intervention[] =>
   faults.map(
-    (one) => ({ ...one, at, kind: REPAIRS[one.kind as keyof typeof REPAIRS] }) as Intervention,
+    (fault) =>
+      ({ ...fault, at, kind: REPAIRS[fault.kind as keyof typeof REPAIRS] }) as Intervention,
   );

@@ -66,10 +66,10 @@ export function tolerantSizesOf(
 ): Sizes | null {
   const today = sites.map(({ voters }) => voters);
   const serving = sites.flatMap(({ serves }, i) => (serves ? i : []));
-  const ranks = sites.map((one) => [
-    -Number(one.serves),
-    -one.voters,
-    Math.round(sum(one.distances)),
+  const ranks = sites.map((site) => [
+    -Number(site.serves),
+    -site.voters,
+    Math.round(sum(site.distances)),
   ]);
   const order = (isLocal(level) ? serving : [...sites.keys()]).toSorted(
     (a, b) => ranks[a]!.map((rank, i) => rank - ranks[b]![i]!).find(Boolean) ?? 0,

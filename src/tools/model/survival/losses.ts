@@ -66,7 +66,7 @@ export function heldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
   );
   const lags = [
     ...confirmed.map(({ id, finishedAt }) => (safeAt.get(id) ?? 0) - finishedAt),
-    ...writes.map((one) => (neverLeaves(one) ? Infinity : now - one.finishedAt)),
+    ...writes.map((write) => (neverLeaves(write) ? Infinity : now - write.finishedAt)),
   ];
   const losesService = probedServicesOf(simulation, log).some(({ hosts }) =>
     hosts.every((host) => doomed.includes(host)),

@@ -47,8 +47,8 @@ function timeoutsOf(scenario: Scenario, judges: readonly Probe[]): SurvivalRow['
   );
   return {
     client: Math.max(0, ...judges.map(({ client }) => client.deadline)),
-    election: Math.max(...configs.map((one) => one.electionTimeoutMin ?? 0)),
-    detector: Math.max(...configs.map((one) => one.suspectAfter ?? 0)),
+    election: Math.max(...configs.map((config) => config.electionTimeoutMin ?? 0)),
+    detector: Math.max(...configs.map((config) => config.suspectAfter ?? 0)),
   };
 }
 
@@ -91,7 +91,7 @@ function standInsFor(
   return all
     .filter(
       ({ place, group }) =>
-        place !== away && probes.every((one) => one.group !== group || one.place === away),
+        place !== away && probes.every((probe) => probe.group !== group || probe.place === away),
     )
     .sort((a, b) => reached(b).length - reached(a).length || rank(a) - rank(b))
     .filter((probe, nth, sorted) => nth === sorted.findIndex(({ group }) => group === probe.group));
@@ -142,7 +142,7 @@ function tryFailure(
   if (failure.sites.length > 1 && !failure.fibre)
     driver.isApart = ({ place }, host) =>
       failure.sites.every((id) => id === place || id === placeOf(host));
-  const early = faults.filter((one) => kind === 'cut-off-and-lost' && one.kind === 'cut');
+  const early = faults.filter((fault) => kind === 'cut-off-and-lost' && fault.kind === 'cut');
   driver.reach = reachUnder(scenario, early.length > 0 ? early : faults);
   driver.probes = [...calm.probes, ...standInsFor(driver, probes, places, away)];
   if (early.length > 0) {
@@ -154,7 +154,7 @@ function tryFailure(
     destroyed?.writes.length || destroyed?.window === Infinity ? destroyed.window : 0;
   if (destroyed?.writes.length && early.length === 0)
     lossWindow = lossWindowOf(simulation, hit!.hosts);
-  driver.apply(faults.slice(early.length).map((one) => ({ ...one, at: simulation.now + 1 })));
+  driver.apply(faults.slice(early.length).map((fault) => ({ ...fault, at: simulation.now + 1 })));
   if (isFinal) driver.probes = driver.probes.filter(({ place }) => place !== away);
   if (kind === 'restart') {
     driver.write(at + RESTART_AFTER);
@@ -243,7 +243,11 @@ function worstOf(outcomes: readonly FailureOutcome[]): FailureOutcome {
   const worst = { ...outcomes.toSorted(worstFirst)[0]!, stoppedUnderSomeLeaders };
   return stopsWrites(worst) && !outcomes.every(stopsWrites)
     ? worst
-    : { ...worst, leader: null, recovers: outcomes.some((one) => one.recovers) || worst.recovers };
+    : {
+        ...worst,
+        leader: null,
+        recovers: outcomes.some((outcome) => outcome.recovers) || worst.recovers,
+      };
 }
 
 const isCertain = (one: FailureOutcome): boolean => stopsWrites(one) && !one.leader;

@@ -109,11 +109,11 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   const deadlineOf = (some: readonly ClientSettings[]) =>
     some.length > 0 ? Math.min(...some.map(timeLeftOf)) : null;
   return [...new Set(origins.map(({ site }) => placeOf(site)))].map((place) => {
-    const { site, host } = origins.find((one) => placeOf(one.site) === place)!;
+    const { site, host } = origins.find((origin) => placeOf(origin.site) === place)!;
     const home = regionOf(machines.find(({ id }) => id === host)!.site);
     const isAway = (one: { site: string }): number => Number(placeOf(one.site) !== place);
     const coordinators = machines
-      .filter((one) => !isLocal || regionOf(one.site) === home)
+      .filter((machine) => !isLocal || regionOf(machine.site) === home)
       .toSorted((a, b) => isAway(a) - isAway(b) || distance(site, a.id) - distance(site, b.id))
       .map(({ id }) => id);
     const here = clients.filter((one) => !isAway(one));
@@ -152,9 +152,9 @@ export function withProbes(given: Run): {
   const idle: ClientSettings[] = [];
   let coversAllData = true;
   for (const [service, { initial, dynamo }] of Object.entries(draft.services)) {
-    const clients = scenario.clients.filter((one) => one.service === service);
+    const clients = scenario.clients.filter((client) => client.service === service);
     if (dynamo?.coordinator === 'outside')
-      for (const host of new Set(clients.map((one) => one.host)))
+      for (const host of new Set(clients.map((client) => client.host)))
         idle.push({
           ...originsOf(scenario, service, clients)[0]!.client,
           id: `idle-${idle.length}`,
@@ -162,12 +162,12 @@ export function withProbes(given: Run): {
           access: NO_DELAY,
         });
     for (const keys of keyGroupsOf(calm, service, clients)) {
-      const users = clients.filter((one) => keysOf(one).some((key) => keys.includes(key)));
+      const users = clients.filter((client) => keysOf(client).some((key) => keys.includes(key)));
       const judges = [users.filter(writes), users].find(({ length }) => length > 0) ?? clients;
       const origins = originsOf(scenario, service, judges);
       if (probes.length + origins.length > PROBES_MAX) coversAllData = false;
       const adds = clients.some(
-        (one) => one.workload?.change === 'add' && keysOf(one).includes(keys[0]!),
+        (client) => client.workload?.change === 'add' && keysOf(client).includes(keys[0]!),
       );
       for (const [nth, origin] of (coversAllData ? origins : []).entries()) {
         // Keys of one group may call different services, as accounts at different banks do.

@@ -7,9 +7,11 @@ import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly Intervention[]) {
   const indexes = new Map(sites.map(({ id }, index) => [id, index]));
   const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
-  const cut = faults.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
-  const down = new Set(faults.flatMap((one) => ('host' in one ? one.host : [])));
-  const blocked = new Set(faults.flatMap((one) => ('pairs' in one ? one.pairs.map(String) : [])));
+  const cut = faults.flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : []));
+  const down = new Set(faults.flatMap((fault) => ('host' in fault ? fault.host : [])));
+  const blocked = new Set(
+    faults.flatMap((fault) => ('pairs' in fault ? fault.pairs.map(String) : [])),
+  );
   const open = fibres
     .filter(({ id }) => !cut.includes(id))
     .map(({ a, b, latency, classes }) => ({

@@ -48,16 +48,16 @@ export function withTolerantLayout(
   const farness = (site: string) => Math.max(...voters.map((host) => distance(site, host)));
   const empty = domainsIn(scenario).filter(({ hosts }) => hosts.length === 0);
   const [spare] = [...scenario.clients, ...empty.map((one) => ({ site: one.sites[0]! }))]
-    .filter(({ site }) => usesEmptySite && !places.some((one) => one.sites.includes(site)))
+    .filter(({ site }) => usesEmptySite && !places.some((place) => place.sites.includes(site)))
     .sort((a, b) => farness(a.site) - farness(b.site));
   if (usesEmptySite && (!spare || sizes.length === places.length)) return null;
   const newSite = spare?.site ?? unusedId(scenario.sites, 'new-site');
   if (!spare && sizes.length > places.length) {
-    const [a, b] = places.map((one) => scenario.sites.find(({ id }) => id === one.sites[0])!) as [
-      Scenario['sites'][0],
-      Scenario['sites'][0],
-    ];
-    const [lon, lat] = [(a.lon + b.lon + a.lat - b.lat) / 2, (a.lat + b.lat + b.lon - a.lon) / 2];
+    const [a, b] = places.map((place) =>
+      scenario.sites.find(({ id }) => id === place.sites[0])!,
+    ) as [Scenario['sites'][0], Scenario['sites'][0]];
+    const lon = (a.lon + b.lon + a.lat - b.lat) / 2;
+    const lat = (a.lat + b.lat + b.lon - a.lon) / 2;
     const region = a.region === b.region ? a.region : newSite;
     draft.sites.push({ id: newSite, lon, lat, ...(region && { region }) });
     for (const [nth, place] of places.entries())

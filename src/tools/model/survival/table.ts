@@ -138,7 +138,8 @@ export const familyStatusOf = (table: SurvivalTable, family: FailureFamily): Req
 /** A goal includes the smaller failures that it is made of. */
 export const familiesOfGoal = (goal: FailureFamily): FailureFamily[] =>
   FAILURE_FAMILIES.filter(
-    (one) => one === 'machine' || one === goal || (one === 'site' && goal === 'site-and-machine'),
+    (family) =>
+      family === 'machine' || family === goal || (family === 'site' && goal === 'site-and-machine'),
   );
 
 export const goalStatusOf = (table: SurvivalTable, goal = DEFAULT_GOAL): RequirementStatus =>
@@ -167,5 +168,5 @@ export const passCountOf = (table: SurvivalTable): number =>
 /** The families that `table` survives and `other` does not. */
 export const gainsOver = (table: SurvivalTable, other: SurvivalTable): FailureFamily[] =>
   FAILURE_FAMILIES.filter(
-    (one) => familyStatusOf(table, one) === 'met' && familyStatusOf(other, one) !== 'met',
+    (family) => familyStatusOf(table, family) === 'met' && familyStatusOf(other, family) !== 'met',
   );

@@ -8,7 +8,7 @@ import type { Probe } from './probes.ts';
 import type { FailureOutcome, SurvivalSubject } from './table.ts';
 
 const placesOf = (probes: readonly Probe[]): string[] => [
-  ...new Set(probes.map((one) => one.place)),
+  ...new Set(probes.map((probe) => probe.place)),
 ];
 
 /** A write that is confirmed this much later than any before the failure counts as an interruption too. */
@@ -80,8 +80,8 @@ export function writingOf(
   // A stand-in has no say while the clients that it would stand in for go on writing.
   const isSpare = ({ isStandIn, group }: Probe): boolean =>
     isStandIn && steady.some((one) => !one.isStandIn && one.group === group);
-  const others = driver.probes.filter((one) => one.place !== away && !isSpare(one));
-  const judged = others.length > 0 ? others : driver.probes.filter((one) => !one.isStandIn);
+  const others = driver.probes.filter((probe) => probe.place !== away && !isSpare(probe));
+  const judged = others.length > 0 ? others : driver.probes.filter((probe) => !probe.isStandIn);
   const stopped = judged.filter((one) => !steady.includes(one));
   const isMinority = (probe: Probe, writing = steady): boolean => {
     const isPeer = ({ group }: Probe): boolean => group === probe.group;
@@ -110,9 +110,14 @@ export function writingOf(
   const writers = judged.filter(({ place }) => !stoppedSites.includes(place));
   const isSilent = (probe: Probe): boolean =>
     !driver.writesOf(probe).some((one) => one.invokedAt >= since && wentThrough(one));
-  const moves = writers.flatMap((one) => {
-    const [from, to] = [one.client.host, driver.coordinatorOf(one)];
-    return one.isStandIn || from === to ? [] : placeOf(from) === placeOf(to) ? 'machine' : 'site';
+  const moves = writers.flatMap((writer) => {
+    const from = writer.client.host;
+    const to = driver.coordinatorOf(writer);
+    return writer.isStandIn || from === to
+      ? []
+      : placeOf(from) === placeOf(to)
+        ? 'machine'
+        : 'site';
   });
   const verdicts = [
     // A write that calls another service may lack a quorum there.
@@ -131,7 +136,7 @@ export function writingOf(
     stoppedSites,
     stoppedShare: rates ? shareOf(stoppedSites, rates, away, writing !== 'continues') : null,
     writingSites: placesOf(writers),
-    resumesAfter: Math.max(0, ...writers.map((one) => resumeTimeOf(driver, one, since))),
+    resumesAfter: Math.max(0, ...writers.map((writer) => resumeTimeOf(driver, writer, since))),
     quorum: quorum ? { need: quorum.need, of: quorum.of } : null,
     standIn: judged.find(({ isStandIn }) => isStandIn)?.place ?? null,
     failover: moves.includes('site') ? 'site' : (moves[0] ?? null),

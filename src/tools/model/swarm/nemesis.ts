@@ -41,7 +41,8 @@ export function withNemesis(
   const simulation = createSimulation(run, { measured: false, observers: () => [elections] });
   const hosts = run.scenario.hosts.map(({ id }) => id);
   for (;;) {
-    const [{ wonCount }, until] = [elections, simulation.now + patience];
+    const { wonCount } = elections;
+    const until = simulation.now + patience;
     while (elections.wonCount === wonCount && simulation.now < until)
       simulation.runUntil(Math.min(simulation.nextAt(), until));
     const at = simulation.now + 1;

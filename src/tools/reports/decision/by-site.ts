@@ -33,7 +33,7 @@ function stopsText({ bySite }: DecideMessages, w: SurvivalWording, stops: readon
   const families = new Set(stops.map(({ family }) => family));
   if (families.has('machine') || families.has('site')) families.delete('site-and-machine');
   const causes = [...families].map((family) => {
-    const own = stops.filter((one) => one.family === family);
+    const own = stops.filter((stop) => stop.family === family);
     const sites = [...new Set(own.flatMap(({ failure }) => failure.sites.slice(0, 1)))];
     const cause = bySite.causes[family]({ names: siteList(w, sites, w.text.or) });
     return own.every((one) => one.dependsOnLeader) ? bySite.underSomeLeaders({ cause }) : cause;

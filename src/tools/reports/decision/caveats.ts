@@ -17,9 +17,9 @@ import type { MeasuredGrid, WordedNote } from './text.ts';
 export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): WordedNote[] =>
   recommendation.standings
     .filter(
-      (one) =>
-        one.ruledOutBecause === 'site-loss' ||
-        (one === recommendation.chosen && one.sitesWithUnreplicatedWrites.length > 0),
+      (standing) =>
+        standing.ruledOutBecause === 'site-loss' ||
+        (standing === recommendation.chosen && standing.sitesWithUnreplicatedWrites.length > 0),
     )
     .map(({ level, sitesWithUnreplicatedWrites }) => ({
       kind: 'site-loss',

@@ -137,7 +137,7 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
     recommended: isUndecided ? null : best,
     undecided: isUndecided ? { level: best, because: [...new Set(doubts)] } : null,
     nearest: recommendation.leastUnsafe.map(({ level }) => level),
-    levels: recommendation.standings.map((one, row) => levelData(plan, one, cells[row]!)),
+    levels: recommendation.standings.map((standing, row) => levelData(plan, standing, cells[row]!)),
     rupees: years.map((year) => ({
       ...year,
       refused: year.refused.value,

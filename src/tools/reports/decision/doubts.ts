@@ -31,7 +31,7 @@ export function doubtsOf(
   if (!chosen) return [];
   const { decision, keyRateRatio } = plan;
   const misread = warnings.filter(isMisread);
-  const margin = Math.max(1, ...warnings.filter((one) => !isMisread(one)).map(marginOf));
+  const margin = Math.max(1, ...warnings.filter((warning) => !isMisread(warning)).map(marginOf));
   const slowestMs = Math.max(
     ...cells[standings.indexOf(chosen)]![0]!.sites.flatMap(({ readMs, writeMs }) =>
       [readMs, writeMs].map(({ p99 }) => p99 ?? 0),

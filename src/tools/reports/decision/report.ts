@@ -112,8 +112,8 @@ export function decisionReport(
   const load = extras.load && loadLines(text, decision, extras.load);
   const notes = (isResidency: boolean) =>
     extras.warnings
-      .filter((one) => isResidencyNote(one) === isResidency)
-      .map((one) => decisionNoteText(text, one));
+      .filter((warning) => isResidencyNote(warning) === isResidency)
+      .map((warning) => decisionNoteText(text, warning));
   const first = [
     el(
       'div.lead',

@@ -14,7 +14,8 @@ export const roughHours = (text: DecideMessages, hours: number): string =>
   text.hours({ hours: rough(hours) });
 
 export function rupeeEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
-  const [from, to] = [roughRupees(low), roughRupees(high)];
+  const from = roughRupees(low);
+  const to = roughRupees(high);
   return from === to ? from : `${roughRupees(value)} (${text.range({ from, to })})`;
 }
 

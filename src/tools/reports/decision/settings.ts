@@ -129,11 +129,9 @@ const DRIVER_TICK_MS = 100;
 
 function driverLines(decision: DecisionInput, level: DecisionLevel): string[] {
   const { sites } = decision;
-  const [write, read, timeoutMs] = [
-    writeLevelOf(level),
-    readLevelOf(level),
-    deadlineMsOf(decision),
-  ];
+  const write = writeLevelOf(level);
+  const read = readLevelOf(level);
+  const timeoutMs = deadlineMsOf(decision);
   const keys = [
     `basic.load-balancing-policy.local-datacenter = ${JSON.stringify(sites[servingSitesOf(decision)[0]!]!.id)}`,
     `basic.request.consistency = ${write}`,
@@ -141,7 +139,7 @@ function driverLines(decision: DecisionInput, level: DecisionLevel): string[] {
     `basic.request.timeout = ${timeoutMs} milliseconds`,
     timeoutMs <= DRIVER_TICK_MS ? 'advanced.netty.timer.tick-duration = 10 milliseconds' : [],
     remoteNodesSetting(
-      level.startsWith('LOCAL_') ? 0 : Math.max(...sites.map((one) => one.replicas)),
+      level.startsWith('LOCAL_') ? 0 : Math.max(...sites.map((site) => site.replicas)),
     ),
     ...['interval', 'timeout'].map(
       (name) => `advanced.heartbeat.${name} = ${heartbeatSecondsOf(decision)} seconds`,

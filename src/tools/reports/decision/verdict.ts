@@ -83,12 +83,13 @@ function remedyText(text: DecideMessages, { level, change }: Remedy): string {
 }
 
 const remediesText = (text: DecideMessages, { remedies = [] }: MeasuredGrid): string =>
-  sentences(...remedies.map((one) => remedyText(text, one)));
+  sentences(...remedies.map((remedy) => remedyText(text, remedy)));
 
 function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
   const { leastUnsafe } = outcome.recommendation;
   const remedies = remediesText(text, outcome);
-  const [best, second] = [leastUnsafe[0]!, leastUnsafe[1]];
+  const best = leastUnsafe[0]!;
+  const second = leastUnsafe[1];
   return {
     layout: layoutOf(text, outcome),
     reasoning: text.verdict.nearest({ level: decisionLevelName(text, best.level) }),
@@ -179,16 +180,16 @@ export function recommendationText(
 
 /** One table row per consistency level: whether it meets the requirements, what it survives and its write latency. */
 export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][] =>
-  outcome.recommendation.standings.map((one) => [
-    decisionLevelName(text, one.level),
-    `${one.ruledOutBecause ? '✕' : one.sitesWithUnreplicatedWrites.length > 0 ? '!' : '✓'} ${fitText(text, outcome, one)}`,
+  outcome.recommendation.standings.map((standing) => [
+    decisionLevelName(text, standing.level),
+    `${standing.ruledOutBecause ? '✕' : standing.sitesWithUnreplicatedWrites.length > 0 ? '!' : '✓'} ${fitText(text, outcome, standing)}`,
     [
-      ...one.survival.map(
+      ...standing.survival.map(
         (row) => `${STATUS_MARKS[survivalStatusOf(row)]} ${text.survival.families[row.family]}`,
       ),
-      ...(isGiven(outcome.plan.decision, 'hours') ? [hoursEstimate(text, one.downHours)] : []),
+      ...(isGiven(outcome.plan.decision, 'hours') ? [hoursEstimate(text, standing.downHours)] : []),
     ].join('\n'),
-    writeP99Text(text, outcome.plan, one.writeP99),
+    writeP99Text(text, outcome.plan, standing.writeP99),
   ]);
 
 /** What a reader needs to redo the steps from the grid: the hours of failure, each city's sum, and the ceilings. */

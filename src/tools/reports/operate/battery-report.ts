@@ -105,7 +105,7 @@ export function batteryReport(
   const { plan, runs } = result;
   const { battery, checklist, survival, report } = w.messages;
   const tests = testsOf(runs, targets).map((test) => {
-    const lines = test.runs.map((one) => batteryRunText(w, one));
+    const lines = test.runs.map((run) => batteryRunText(w, run));
     return section(
       testHeading(w, test),
       bullets(lines.map(({ title, text }) => `${title}: ${text}`)),

@@ -91,7 +91,7 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
     'div.lead',
     el('p', el('strong', headline)),
     findings.map((line) => el('p', line)),
-    incident.harmfulPromotions.map((one) => el('p', promotionText(w, one))),
+    incident.harmfulPromotions.map((promotion) => el('p', promotionText(w, promotion))),
     // Wrong answers after a promotion have their cause above, which says more than their class.
     causes.length > 0 &&
       (incident.harmfulPromotions.length === 0 || largest !== 'chosen-availability') &&

@@ -112,7 +112,10 @@ export function guaranteeLines(
 
 /** The longest split brain, and the total time if there were more. */
 export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): string[] {
-  const periods = splitBrains.map((one) => ({ ...one, length: (one.until ?? at) - one.since }));
+  const periods = splitBrains.map((brain) => ({
+    ...brain,
+    length: (brain.until ?? at) - brain.since,
+  }));
   const [longest, ...others] = periods.sort((a, b) => b.length - a.length);
   if (!longest) return [];
   const { report } = w.messages;
@@ -172,7 +175,8 @@ export function batteryRunText(w: Wording, one: BatteryRun) {
   const places = failureTargets.map((id) => w.name('place', id));
   const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
   const { requests: requestCount, stalled, longestLiveOutage, outcomes } = incident;
-  const [share, { down }] = [liveShareOf(incident), outcomes.wholeRun];
+  const share = liveShareOf(incident);
+  const { down } = outcomes.wholeRun;
   const cost = hasImpact(incident)
     ? [
         battery.cost({ requestCount, harmSummary: report.harm(incident) }),

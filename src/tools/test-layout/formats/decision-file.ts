@@ -34,7 +34,8 @@ const UNEVEN = 0.1;
 const tenths = (ms: number): number => Math.round(ms * 10) / 10;
 
 function kmBetween(a: string, b: string): number | null {
-  const [one, other] = [cityNamed(a), cityNamed(b)];
+  const one = cityNamed(a);
+  const other = cityNamed(b);
   return one && other ? greatCircleKm(one, other) : null;
 }
 
@@ -143,7 +144,8 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
   for (const [i, row] of roundTripsMs.entries()) {
     const ms = Math.min(...row);
     if (ms === row[i]) continue;
-    const [a, b] = [sites[i]!.id, sites[row.indexOf(ms)]!.id];
+    const a = sites[i]!.id;
+    const b = sites[row.indexOf(ms)]!.id;
     warnings.push({ kind: 'slow-within', parameters: { a, b, within: row[i]!, ms } });
   }
   const placed = withResidency({ ...rest, roundTripsMs, levels: [...new Set(rest.levels)] });

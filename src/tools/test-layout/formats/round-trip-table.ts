@@ -104,7 +104,7 @@ function withLabelledSitesMarked(rows: readonly Row[]): Row[] {
   const sites = new Set(
     [
       ...wide.flatMap((cells) =>
-        cells.slice(1).filter((one) => firsts.has(one) && one !== cells[0]),
+        cells.slice(1).filter((cell) => firsts.has(cell) && cell !== cells[0]),
       ),
       ...paired.flatMap((cells) => cells.slice(0, 2)),
     ].filter(isScope),

@@ -77,10 +77,8 @@ export function MonitorView(props: ViewProps) {
 function statusOf({ messages: { monitor: text } }: Wording, alerts: readonly Alert[]): string {
   const last = alerts.at(-1);
   if (!last) return text.quiet;
-  const [raisedAt, untrue] = [
-    moment(last.raisedAt),
-    alerts.filter(({ isTruePositive }) => !isTruePositive).length,
-  ];
+  const raisedAt = moment(last.raisedAt);
+  const untrue = alerts.filter(({ isTruePositive }) => !isTruePositive).length;
   return [
     last.clearedAt === null
       ? text.raisedSince({ raisedAt })

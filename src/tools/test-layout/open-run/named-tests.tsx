@@ -88,18 +88,18 @@ export function NamedTests({ plan, runs: all, ...props }: ChecklistProps) {
           </h3>
           {runs.length === 0 && <p className="second">{strings.untested}</p>}
           <ul className="plain-list operate-results">
-            {runs.map((one) => {
-              const { title, text } = batteryRunText(wording, one);
+            {runs.map((run) => {
+              const { title, text } = batteryRunText(wording, run);
               return (
                 <li key={title}>
                   <span>
                     {title}{' '}
-                    <small className={one.verdict === 'broken' ? 'bad' : undefined}>{text}</small>
+                    <small className={run.verdict === 'broken' ? 'bad' : undefined}>{text}</small>
                   </span>
                   <OpenRunButton
                     {...props}
                     plan={plan}
-                    batteryRun={one}
+                    batteryRun={run}
                     description={`${strings.tests[name]}, ${title}`}
                   />
                 </li>
@@ -134,18 +134,19 @@ export function Checklist({ plan, runs, ...props }: ChecklistProps) {
     <>
       <TargetPresets {...props} />
       <ul className="plain-list operate-results">
-        {answers.map((one) => (
-          <li key={one.name}>
+        {answers.map((answer) => (
+          <li key={answer.name}>
             <span>
-              <Mark kind={one.answer} text={checklist.answers[one.answer]} />{' '}
-              {checklist.questions[one.name]} <small>{answerText(wording, one, plan, runs)}</small>
+              <Mark kind={answer.answer} text={checklist.answers[answer.answer]} />{' '}
+              {checklist.questions[answer.name]}{' '}
+              <small>{answerText(wording, answer, plan, runs)}</small>
             </span>
-            {one.run && (
+            {answer.run && (
               <OpenRunButton
                 {...props}
                 plan={plan}
-                batteryRun={one.run}
-                description={checklist.questions[one.name]}
+                batteryRun={answer.run}
+                description={checklist.questions[answer.name]}
               />
             )}
           </li>

@@ -38,7 +38,9 @@ export const isSameSystem = (a: Run, b: Run): boolean =>
  * After each refresh, the live incident report waits `REST_TIMES` times as long as the refresh took, but at least
  * `REST_MS` and at most `REST_MAX_MS`.
  */
-const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
+const REST_MS = 200;
+const REST_TIMES = 3;
+const REST_MAX_MS = 2000;
 
 /** Keeps the `liveIncident` incident report in sync with the run on screen. Returns a cleanup function. */
 function followRun(app: App, store: StoreApi<OperateState>): () => void {

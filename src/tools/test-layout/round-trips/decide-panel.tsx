@@ -125,7 +125,13 @@ function Decide({ text, gridText, problems }: DecideProps) {
                 {advice && <Settings text={text} results={advice} />}
               </Fold>
               <Fold title={text.grid.title}>
-                <DecisionGrid {...{ text, gridText, plan, isWide }} cells={results?.cells ?? []} />
+                <DecisionGrid
+                  text={text}
+                  gridText={gridText}
+                  plan={plan}
+                  isWide={isWide}
+                  cells={results?.cells ?? []}
+                />
                 <Fold title={text.load.title}>
                   <LoadSection text={text} decision={plan.decision} />
                 </Fold>
@@ -140,7 +146,10 @@ function Decide({ text, gridText, problems }: DecideProps) {
             </div>
             {results && (
               <Paper
-                {...{ text, results, file, warnings }}
+                text={text}
+                results={results}
+                file={file}
+                warnings={warnings}
                 hasCosts={hasCosts && exported !== null}
               />
             )}

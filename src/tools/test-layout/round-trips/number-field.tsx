@@ -37,7 +37,10 @@ export function DecisionField({
         {label} {hint && <small>{hint}</small>}
       </label>
       <NumberField
-        {...{ id, min, max, ...field }}
+        id={id}
+        min={min}
+        max={max}
+        {...field}
         onChange={(value) => tracked(() => onChange(value))}
         {...(onEmpty && { onEmpty: () => tracked(onEmpty) })}
         onInvalid={() => isLatest() && draft.store.setState({ file: edit.current!.before })}

@@ -107,7 +107,10 @@ export function DecisionGrid(props: {
       {cell && (
         <OpenedCell
           key={`${row} ${column}`}
-          {...{ text, plan, cell, row }}
+          text={text}
+          plan={plan}
+          cell={cell}
+          row={row}
           column={shown[column]!}
           title={`${levels[row]} · ${failures[column]}`}
         />

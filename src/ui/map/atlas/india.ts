@@ -10,7 +10,8 @@ import type { LandRing, LonLat, SignSpot } from './mumbai.ts';
 /** Decodes a delta-encoded polyline given in hundredths of a degree. */
 function decodePolyline(steps: readonly number[]): LonLat[] {
   const places: LonLat[] = [];
-  let [lon, lat] = [0, 0];
+  let lon = 0;
+  let lat = 0;
   for (let i = 0; i + 1 < steps.length; i += 2) {
     lon += steps[i] ?? 0;
     lat += steps[i + 1] ?? 0;

@@ -72,7 +72,8 @@ export interface MapAtlas {
 
 /** Decodes a delta-encoded ring given in ten-thousandths of a degree. */
 function decodeRing(steps: readonly number[]): LonLat[] {
-  let [lon, lat] = [0, 0];
+  let lon = 0;
+  let lat = 0;
   const points: LonLat[] = [];
   for (let i = 0; i < steps.length; i += 2) {
     lon += steps[i]!;

@@ -72,7 +72,7 @@ const sidesOf = (
   replicas: readonly SignModel[],
 ): NonNullable<SignModel['valuesBySide']> =>
   [...new Set(replicas.flatMap(({ side }) => side ?? []))].map((side) => {
-    const here = replicas.filter((one) => one.side === side);
+    const here = replicas.filter((replica) => replica.side === side);
     return { side, text: refusalOf(here) ?? valueOf(words, here).value };
   });
 
@@ -81,7 +81,7 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
   const lamps = new Set(replicas.map(({ statusLight }) => statusLight));
   const leaders = replicas.filter(({ isLeader }) => isLeader);
   const { leaderBadgeText, cannotConfirm } =
-    leaders.find((one) => !one.cannotConfirm) ??
+    leaders.find((leader) => !leader.cannotConfirm) ??
     leaders[0] ??
     replicas.find(({ isCandidate }) => isCandidate) ??
     {};

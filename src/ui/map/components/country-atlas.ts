@@ -34,7 +34,8 @@ function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
   for (const { id, site } of hosts) {
     const region = sites.find((one) => one.id === site)?.region ?? '';
-    const hub = sites.some((one) => one.id === region) && !hosts.some((one) => one.site === region);
+    const hub =
+      sites.some((one) => one.id === region) && !hosts.some((host) => host.site === region);
     (cities[hub ? region : site] ??= []).push(id);
   }
   return cities;
@@ -145,7 +146,8 @@ function cablesOf(
 ): MapAtlas['cables'] {
   return fibres.map(({ id, a, b, medium }, i) => {
     const stub = racks[nodeAt(a)] !== undefined || racks[nodeAt(b)] !== undefined;
-    const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
+    const beside =
+      medium && fibres.find((fibre) => fibre.a === a && fibre.b === b && !fibre.medium);
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
     // On a phone, bend satellite links more, so that they do not overlap hosts and clients.

@@ -35,7 +35,8 @@ export function drawnNear(places: Places): DrawnHostPositions {
     return KM_PER_DEGREE * Math.hypot(east, lat - middle[1]);
   };
   for (const [host, at] of others.toSorted(([, a], [, b]) => kilometres(a) - kilometres(b))) {
-    const [x, y] = [at[0] - middle[0], at[1] - middle[1]];
+    const x = at[0] - middle[0];
+    const y = at[1] - middle[1];
     const longest = Math.max(Math.abs(x), Math.abs(y));
     let out = 1 + BEYOND;
     const spot = (): LonLat => [

@@ -37,7 +37,8 @@ function Cut({
     .filter((where) => where > 0 && where < 1000)
     .map((where) => {
       const at = pointOnCable(curve, where);
-      const [dx, dy] = [0.44 * unitPx * Math.sin(at.angle), -0.44 * unitPx * Math.cos(at.angle)];
+      const dx = 0.44 * unitPx * Math.sin(at.angle);
+      const dy = -0.44 * unitPx * Math.cos(at.angle);
       return pathOf([1, -1].map((way) => ({ x: at.x + way * dx, y: at.y + way * dy })));
     });
   return (
@@ -135,7 +136,7 @@ function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
       data-medium={cable.medium}
       onKeyDown={onKeyDown}
     >
-      <Lines {...{ layout, curve, cut, asked }} medium={cable.medium} />
+      <Lines layout={layout} curve={curve} cut={cut} asked={asked} medium={cable.medium} />
     </g>
   );
 }

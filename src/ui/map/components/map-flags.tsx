@@ -31,7 +31,8 @@ export function FlagTitles(props: {
   labels: Labels;
 }) {
   const { layout } = props;
-  const [size, tuck] = [tagType(layout), TUCK * layout.unitPx];
+  const size = tagType(layout);
+  const tuck = TUCK * layout.unitPx;
   return props.signs.map((sign) => {
     const tab = props.labels.get(`title ${sign.host}`);
     const board = layout.signs.find(({ host }) => host === sign.host)?.rect;

@@ -27,10 +27,8 @@ export function MapGhost({
     [unzoomedLayout, wanted],
   );
   if (!stroke) return null;
-  const [from, to] = [
-    seenAt(view, unzoomedLayout, stroke.from),
-    seenAt(view, unzoomedLayout, stroke.to),
-  ];
+  const from = seenAt(view, unzoomedLayout, stroke.from);
+  const to = seenAt(view, unzoomedLayout, stroke.to);
   const d = `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`;
   const turn = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const style = motion({

@@ -10,10 +10,8 @@ function endsInView({ lands, width }: MapLayout) {
   const xs = lands.flatMap(({ kind, polygon }) =>
     kind === 'abroad' ? polygon.map(({ x }) => x) : [],
   );
-  const [x1, x2] = [
-    xs.reduce((a, b) => Math.min(a, b), Infinity),
-    xs.reduce((a, b) => Math.max(a, b), -Infinity),
-  ];
+  const x1 = xs.reduce((a, b) => Math.min(a, b), Infinity);
+  const x2 = xs.reduce((a, b) => Math.max(a, b), -Infinity);
   return xs.length > 0 && (x1 > 0 || x2 < width) ? { x1, x2 } : null;
 }
 

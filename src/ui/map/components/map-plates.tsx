@@ -28,7 +28,8 @@ export function MapChips(props: {
     const { group } = chip;
     const placed = props.labels.get(`side ${group}`);
     if (!placed) return null;
-    const [{ x, y, width }, form] = [placed.rect, FORMS[placed.variant]!];
+    const { x, y, width } = placed.rect;
+    const form = FORMS[placed.variant]!;
     // After a repair, a label of one line gives the loss instead of the name.
     const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
     const names = loss ? [loss] : nameLinesOf(chip.name, form);
@@ -90,8 +91,10 @@ function Pointer({ layout, counter, rect, labels }: CounterProps) {
   const others = [...(labels?.values() ?? [])].filter((label) => label.rect !== rect);
   if (others.some((label) => axis.some((point) => holds(label.rect, point)))) return null;
   const angle = Math.atan2(node.y - y, node.x - x);
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-  const [wide, short] = [0.6 * half, 0.6 * layout.unitPx];
+  const cos = Math.cos(angle);
+  const sin = Math.sin(angle);
+  const wide = 0.6 * half;
+  const short = 0.6 * layout.unitPx;
   return (
     <path
       className="map-pointer"
@@ -135,7 +138,17 @@ export function MapCounters(props: { layout: MapLayout; model: MapModel; labels:
   const { quorumCounter, ballots = [] } = props.model;
   const drawn = (id: string, counter: CounterModel, className: string) => {
     const rect = labels.get(id)?.rect;
-    return rect && <MapCounter {...{ layout, labels, rect, counter, className }} />;
+    return (
+      rect && (
+        <MapCounter
+          layout={layout}
+          labels={labels}
+          rect={rect}
+          counter={counter}
+          className={className}
+        />
+      )
+    );
   };
   return (
     <>

@@ -37,7 +37,12 @@ export function MapPopups(props: MapPopupsProps) {
   const city = model.signs.some(({ host, replicas }) => host === picked?.id && replicas);
   return (
     <>
-      <PickedButton {...{ layout, actions, onDone }} picked={city ? null : picked} />
+      <PickedButton
+        layout={layout}
+        actions={actions}
+        onDone={onDone}
+        picked={city ? null : picked}
+      />
       <City {...props} />
     </>
   );
@@ -61,7 +66,8 @@ function City({ layout, model, picked, focused, actions, onDone }: MapPopupsProp
     return (
       <CityCard
         key={open.sign.host}
-        {...{ onDone, ...open }}
+        onDone={onDone}
+        {...open}
         actionOf={(host) => actions.signAction?.(host) ?? null}
         onPickReplica={(host) => actions.onSign?.(host)}
       />

@@ -79,7 +79,9 @@ function Halves({
   const row = { ...box, valueSize: 1.15 * height, nameSize: 0 };
   return valuesBySide.map(({ side, text }, i) => (
     <g key={side} data-colour={side}>
-      {i === 0 && <rect className="map-half" {...{ x, width, height }} y={centreY - height} />}
+      {i === 0 && (
+        <rect className="map-half" x={x} width={width} height={height} y={centreY - height} />
+      )}
       <Word
         box={row}
         value={`${text} `}
@@ -134,7 +136,7 @@ export function SignBoard({
   layout: MapLayout;
 }) {
   const { unitPx } = layout;
-  if (sign.detail === 'name') return <NamePlate {...{ box, sign, unitPx }} />;
+  if (sign.detail === 'name') return <NamePlate box={box} sign={sign} unitPx={unitPx} />;
   const { x, y, width, height } = box.rect;
   const band = y + box.headerHeight;
   const bottom = y + height;
@@ -208,7 +210,7 @@ export function SignBoard({
       )}
       <LagBar box={box} unitPx={unitPx} lag={sign.status?.lag} />
       <StatusLines sign={sign} x={x + box.paddingLeft} y={valueEnd} lineHeight={statusLine} />
-      <Lamps {...{ lamps, right, centreY, unitPx }} />
+      <Lamps lamps={lamps} right={right} centreY={centreY} unitPx={unitPx} />
     </g>
   );
 }

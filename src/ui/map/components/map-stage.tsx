@@ -281,8 +281,15 @@ export function MapStage(props: MapStageProps) {
       <span ref={probe} className="map-probe" />
       <LabelsContext value={placed}>
         <MapScene
-          {...{ model, sides, labels, strokeCrossings, targets, tagLayerRef, reducedMotion }}
-          {...{ viewport: { ...viewport, layout }, showsCutHint }}
+          model={model}
+          sides={sides}
+          labels={labels}
+          strokeCrossings={strokeCrossings}
+          targets={targets}
+          tagLayerRef={tagLayerRef}
+          reducedMotion={reducedMotion}
+          viewport={{ ...viewport, layout }}
+          showsCutHint={showsCutHint}
           isDrawingCut={stroke.isDrawingCut}
           dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
           cutTooltip={stroke.isDrawingCut ? (props.cutTooltip?.(shown) ?? null) : null}
@@ -300,7 +307,9 @@ export function MapStage(props: MapStageProps) {
       </LabelsContext>
       {layers?.topOverlay(layout)}
       <LazyOpened
-        {...{ layout, model, picked }}
+        layout={layout}
+        model={model}
+        picked={picked}
         focused={stroke.isDrawingCut ? null : focused}
         actions={props}
         onDone={() => setPicked(null)}

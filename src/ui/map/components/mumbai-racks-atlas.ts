@@ -26,7 +26,7 @@ export function mumbaiRacksAtlasOf(scenario: Scenario): SignedAtlas | null {
   const cities = Object.fromEntries(
     racks.map(({ site }) => [
       site,
-      scenario.hosts.flatMap((one) => (one.site === site ? one.id : [])),
+      scenario.hosts.flatMap((host) => (host.site === site ? host.id : [])),
     ]),
   );
   const offsets = racks.map(({ id, site }) => {

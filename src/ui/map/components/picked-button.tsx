@@ -54,7 +54,9 @@ export function PickedButton({
     <ActionMenu
       key={`${picked.kind} ${picked.id}`}
       kind={picked.kind}
-      {...{ at, action, onDone }}
+      at={at}
+      action={action}
+      onDone={onDone}
     />
   );
 }
@@ -109,7 +111,7 @@ export function ActionMenu({
           {action.menuLabel}
         </p>
       )}
-      {items.map((each, i) => (
+      {items.map((item, i) => (
         <button
           key={i}
           type="button"
@@ -122,11 +124,11 @@ export function ActionMenu({
             // Ignore a pointer click that did not start on the menu. Keyboard clicks have a `detail` of 0.
             if (detail > 0 && !pressed.current) return;
             close();
-            each.run();
+            item.run();
           }}
           onKeyDown={onKeyDown}
         >
-          {each.label}
+          {item.label}
         </button>
       ))}
     </fieldset>

@@ -94,6 +94,7 @@ function personOf(
 /** Opposite corners of a square `span` degrees wide, centred on `places`. */
 export function cornersOf(places: readonly LonLat[], span: number): readonly LonLat[] {
   const middle = (values: number[]): number => (Math.min(...values) + Math.max(...values)) / 2;
-  const [lon, lat] = [middle(places.map(([x]) => x)), middle(places.map(([, y]) => y))];
+  const lon = middle(places.map(([x]) => x));
+  const lat = middle(places.map(([, y]) => y));
   return [-span / 2, span / 2].map((half) => [lon + half, lat + half]);
 }

@@ -51,7 +51,8 @@ export function useLabels(
   );
   const plates = useLazyMapPart(drawnPlates, sides.length + others.counters.length);
   // The frame of a cut is the page's busiest, so the search for the sides' places follows in a task of its own.
-  const [sidesKey, key] = [useDeferredValue(JSON.stringify(sides)), JSON.stringify(others)];
+  const sidesKey = useDeferredValue(JSON.stringify(sides));
+  const key = JSON.stringify(others);
   const rested = useSettledView(view);
   const still = rested === view ? layout : null;
   const placed = useMemo(() => {

@@ -38,7 +38,9 @@ export function placeBoards(
       .filter((other) => other !== node)
       .map((other) => squareAround(other, 0.4 * unitPx));
     const corners = [1.1, 1.8, 2.7].flatMap((units): Point[] => {
-      const [far, x, y] = [units * unitPx, node.x - width / 2, node.y - height / 2];
+      const far = units * unitPx;
+      const x = node.x - width / 2;
+      const y = node.y - height / 2;
       return [
         { x: node.x - far - width, y },
         { x: node.x + far, y },
@@ -57,7 +59,8 @@ export function placeBoards(
       gap: 0,
       isRequired: true,
       extraCost(rect, others) {
-        const [centre, stem] = [buttonCentre(rect, node, network), stemOf(node, rect, unitPx)];
+        const centre = buttonCentre(rect, node, network);
+        const stem = stemOf(node, rect, unitPx);
         const isObstructed = [...otherNodes, ...others].some((other) => overlaps(centre, other));
         // A board whose line passes through another board's node would be read as that node's.
         const misleads = rivals.some((at) => nearestOnSegment(at, ...stem).distance < 0.4 * unitPx);

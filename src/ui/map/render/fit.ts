@@ -38,9 +38,13 @@ const placed = ({ anchor, rect }: Marker, { scale, offset }: MapFit): Rect => ({
 });
 
 function boundsOf(markers: readonly Marker[], scale: number): Rect {
-  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
+  let left = Infinity;
+  let top = Infinity;
+  let right = -Infinity;
+  let bottom = -Infinity;
   for (const { anchor, rect } of markers) {
-    const [x, y] = [scale * anchor.x + rect.x, scale * anchor.y + rect.y];
+    const x = scale * anchor.x + rect.x;
+    const y = scale * anchor.y + rect.y;
     left = Math.min(left, x);
     top = Math.min(top, y);
     right = Math.max(right, x + rect.width);
@@ -51,7 +55,8 @@ function boundsOf(markers: readonly Marker[], scale: number): Rect {
 
 /** Finds by bisection the largest scale at which the markers fit in `area`. Returns 1 if none does. */
 function largestScale(markers: readonly Marker[], area: Rect): number {
-  let [fits, fails] = [1, LARGEST];
+  let fits = 1;
+  let fails = LARGEST;
   while (fails > 1.002 * fits) {
     const scale = Math.sqrt(fits * fails);
     const { width, height } = boundsOf(markers, scale);
@@ -71,7 +76,8 @@ export function fitMarkers(
   overlays: readonly Rect[],
 ): MapFit {
   const fixed = markers.filter(({ movable }) => !movable);
-  const [withSigns, bare] = [largestScale(markers, area), largestScale(fixed, area)];
+  const withSigns = largestScale(markers, area);
+  const bare = largestScale(fixed, area);
   const largest = Math.max(withSigns, LEAST_FOR_SIGNS * bare);
   const solid = markers.filter(({ mayBeCovered }) => !mayBeCovered);
   let best = { fit: { scale: largest, offset: { x: 0, y: 0 } }, cost: Infinity };

@@ -127,8 +127,9 @@ export const pathOf = (points: readonly Point[], closed = false): string =>
   (closed ? 'Z' : '');
 
 export function boundsOf(rects: readonly Rect[]): Rect {
-  const [x, y] = [Math.min(...rects.map((one) => one.x)), Math.min(...rects.map((one) => one.y))];
-  const right = Math.max(...rects.map((one) => one.x + one.width));
-  const bottom = Math.max(...rects.map((one) => one.y + one.height));
+  const x = Math.min(...rects.map((rect) => rect.x));
+  const y = Math.min(...rects.map((rect) => rect.y));
+  const right = Math.max(...rects.map((rect) => rect.x + rect.width));
+  const bottom = Math.max(...rects.map((rect) => rect.y + rect.height));
   return { x, y, width: right - x, height: bottom - y };
 }

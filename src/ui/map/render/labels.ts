@@ -206,7 +206,8 @@ function tagRequest(
 }
 
 function placeNameRequest(layout: MapLayout, boards: Boards, { node, name }: PlaceModel) {
-  const [near, type] = [layout.nodes[node], tagType(layout)];
+  const near = layout.nodes[node];
+  const type = tagType(layout);
   if (!near || layout.collapsedInto?.[node]) return null;
   return {
     forms: [{ width: textWidth(name, type), height: 1.2 * type }],
@@ -250,7 +251,9 @@ export function placeLabels(
     ...shapes.titles.map(
       ({ host, texts }) => [`title ${host}`, titleRequest(layout, boards, host, texts)] as const,
     ),
-    ...shapes.counters.map((one) => [one.id, plates?.counterRequest(layout, one)] as const),
+    ...shapes.counters.map(
+      (counter) => [counter.id, plates?.counterRequest(layout, counter)] as const,
+    ),
     ...tags(false),
   ];
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };

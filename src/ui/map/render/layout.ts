@@ -201,7 +201,8 @@ const fitProjection = (
   const isLow = viewport.kind === 'wide' && viewport.height < LOW_UNITS * unitPx;
   const usual = isLow ? 'low' : viewport.kind;
   const margin = MARGINS[signs.length === 0 ? 'bare' : viewport.isPresenterView ? 'phone' : usual];
-  const [x, y] = [margin.x * unitPx, margin.y * unitPx];
+  const x = margin.x * unitPx;
+  const y = margin.y * unitPx;
   const area = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
   const overlays = viewport.overlays.map((overlay) => grown(overlay, viewport.minLabelGap / 2));
   const { scale, offset: shift } = fitMarkers(markers, area, overlays);

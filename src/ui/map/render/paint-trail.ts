@@ -31,7 +31,8 @@ export const paintTrail = (
       const grow = Math.min(1, next / 70);
       const left = (0.13 + 0.22 * tooth(2 * n)) * unit * grow;
       const right = (0.13 + 0.22 * tooth(2 * n + 1)) * unit * grow;
-      const [nx, ny] = [-(b.y - a.y) / span, (b.x - a.x) / span];
+      const nx = -(b.y - a.y) / span;
+      const ny = (b.x - a.x) / span;
       edge.push({
         left: { x: at.x + nx * left, y: at.y + ny * left },
         right: { x: at.x - nx * right, y: at.y - ny * right },

@@ -136,7 +136,8 @@ const trace = (
     ctx.lineTo(x - r * 1.2, y);
     ctx.closePath();
   } else {
-    const [cos, sin] = [r * Math.cos(at.angle), r * Math.sin(at.angle)];
+    const cos = r * Math.cos(at.angle);
+    const sin = r * Math.sin(at.angle);
     for (const [ahead, aside] of REQUEST) {
       ctx.lineTo(x + ahead * cos - aside * sin, y + ahead * sin + aside * cos);
     }
@@ -221,7 +222,8 @@ const paintTail = (
   r: number,
   palette: Palette,
 ): void => {
-  const [cos, sin] = [r * Math.cos(angle), r * Math.sin(angle)];
+  const cos = r * Math.cos(angle);
+  const sin = r * Math.sin(angle);
   ctx.beginPath();
   ctx.moveTo(x - sin, y + cos);
   ctx.lineTo(x - 4.5 * cos, y - 4.5 * sin);

@@ -12,7 +12,8 @@ export function paintedArea(layout: MapLayout): Rect {
   ];
   const reach = (2.5 + offsetNodeIds.length / 3) * unitPx;
   const all = grown(boundsOf(points.map((at) => squareAround(at, 0))), reach);
-  const [x, y] = [Math.max(0, Math.floor(all.x)), Math.max(0, Math.floor(all.y))];
+  const x = Math.max(0, Math.floor(all.x));
+  const y = Math.max(0, Math.floor(all.y));
   const right = Math.min(layout.width, Math.ceil(all.x + all.width));
   const bottom = Math.min(layout.height, Math.ceil(all.y + all.height));
   return { x, y, width: Math.max(1, right - x), height: Math.max(1, bottom - y) };

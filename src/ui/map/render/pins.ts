@@ -40,7 +40,8 @@ export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rec
 
 /** The centre of a client's button, which covers both its marker (`pin`) and its map location (`foot`). */
 export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
-  const [dot, hit] = [FOOT_RADIUS * unit, HIT_RADIUS * unit];
+  const dot = FOOT_RADIUS * unit;
+  const hit = HIT_RADIUS * unit;
   const middle = (from: number, to: number): number =>
     (Math.min(from - dot, to - hit) + Math.max(from + dot, to + hit)) / 2;
   return { x: middle(foot.x, pin.x), y: middle(foot.y, pin.y) };
@@ -74,7 +75,9 @@ export function placePins(
         const isMisleading =
           feet.some((foot) => distance(foot, at) < radius) ||
           others.some((other) => line.some((point) => distance(centreOf(other), point) < radius));
-        return isMisleading || obstacles.some((one) => holds(one, centre)) ? COST.blemish : 0;
+        return isMisleading || obstacles.some((obstacle) => holds(obstacle, centre))
+          ? COST.blemish
+          : 0;
       },
     };
   });

@@ -77,7 +77,8 @@ const covering = (share: number): number => COST.covers * (1 + 10 * share);
 
 /** The gap to the nearest of `things`, or `most` if all are further. */
 function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
-  const [right, bottom] = [rect.x + rect.width, rect.y + rect.height];
+  const right = rect.x + rect.width;
+  const bottom = rect.y + rect.height;
   let least = most;
   for (const thing of things) {
     // A link has many points, and most are too far along one axis to need a square root.
@@ -153,14 +154,18 @@ function bestPlace(
   now: PlacedBox | null,
 ): PlacedBox | null {
   const { subject, near } = request;
-  const [reach, step] = [request.reach * unitPx, STEP * unitPx];
+  const reach = request.reach * unitPx;
+  const step = STEP * unitPx;
   let best = now;
   let least = now?.cost ?? (request.isRequired ? Infinity : COST.astray);
   for (const [index, form] of request.forms.entries()) {
     const { cost: formCost = 0, variant = index, ...size } = form;
     const consider = (rect: Rect, base: number): void => {
       const cost = base + costAt(rect, least - base);
-      if (cost < least) [best, least] = [{ rect, variant, cost }, cost];
+      if (cost < least) {
+        best = { rect, variant, cost };
+        least = cost;
+      }
     };
     if (formCost >= least) break;
     const corners = request.corners?.(size) ?? [];
@@ -195,7 +200,8 @@ export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedB
   };
   /** Moves a box that has no place, or a faulty one. Returns true if it moved. */
   const improve = (i: number): boolean => {
-    const [request, now] = [requests[i]!, judged(i)];
+    const request = requests[i]!;
+    const now = judged(i);
     if (now && now.cost < COST.blemish) return false;
     boxes[i] = bestPlace(ground, request, costOf(request, othersOf(i)), now);
     return boxes[i] !== now;
@@ -212,7 +218,8 @@ export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedB
     for (const { j } of neighbours.slice(0, 2)) {
       if ((judged(i)?.cost ?? 0) < COST.astray) break;
       const total = () => (judged(i)?.cost ?? Infinity) + (judged(j)?.cost ?? COST.astray / 2);
-      const [before, least] = [boxes, total()];
+      const before = boxes;
+      const least = total();
       boxes = boxes.with(i, null).with(j, null);
       improve(i);
       improve(j);

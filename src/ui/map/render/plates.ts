@@ -200,7 +200,8 @@ const RING_REACH = { node: 0.9, city: 1.6 };
 export function counterRequest(layout: MapLayout, counter: CounterModel): LabelRequest | null {
   const node = layout.nodes[counter.host];
   if (!node) return null;
-  const [{ unitPx }, type] = [layout, counterType(layout)];
+  const { unitPx } = layout;
+  const type = counterType(layout);
   const width = Math.ceil((counter.of * 1.05 + 1.7) * unitPx + textWidth(counter.text, type));
   const ring = RING_REACH[layout.collapsedInto?.[counter.host] ? 'city' : 'node'] * unitPx;
   // The wedge that points to the host must not hide a client.

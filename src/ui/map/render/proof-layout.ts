@@ -92,7 +92,8 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
     y += pad + LINE * size;
     shape.bars.forEach((bar, i) => {
       if (bar.row !== row) return;
-      const [x1, x2] = [xOf(bar.start), Math.max(xOf(bar.start) + BAR * size, xOf(bar.end))];
+      const x1 = xOf(bar.start);
+      const x2 = Math.max(xOf(bar.start) + BAR * size, xOf(bar.end));
       const availableWidth = right - left - 2 * pad;
       const note = bar.note === '' ? 0 : textWidth(`\u2003${bar.note}`, size);
       const lines = wrapped(bar.text, availableWidth, size, note);
@@ -189,12 +190,14 @@ function placedArrow(
   x: number,
   size: number,
 ): PlacedArrow {
-  const [a, b] = [bars[fromBar]!, bars[toBar]!];
+  const a = bars[fromBar]!;
+  const b = bars[toBar]!;
   const side = relation === 'after' ? 1 : -1;
   const end = ({ x1, x2 }: PlacedBar): number => (side > 0 ? x2 : x1) + side * 0.35 * size;
   // Offset outgoing and incoming arrows so that they do not overlap.
   const apart = 0.16 * size;
-  const [y1, y2] = [a.y + apart, b.y - apart];
+  const y1 = a.y + apart;
+  const y2 = b.y - apart;
   const down = Math.sign(y2 - y1);
   const bend = Math.min(0.6 * size, Math.abs(y2 - y1) / 2);
   const tip = { x: end(b) + side * 0.2 * size, y: y2 };

@@ -189,13 +189,15 @@ export const signBox = (
 
 /** The focus ring lies 5 px outside the label, or nearer where the edge of the map would cut it off. */
 export function focusRingOf(rect: Rect, { width, height }: Size): Rect {
-  const [right, bottom] = [rect.x + rect.width, rect.y + rect.height];
+  const right = rect.x + rect.width;
+  const bottom = rect.y + rect.height;
   return grown(rect, Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom)));
 }
 
 /** A small square at the centre of a replica's map button. Assistive tools click there, so nothing may cover it. */
 export function buttonCentre(board: Rect, node: Point, map: Size & { unitPx: number }): Rect {
-  const [rect, hit] = [focusRingOf(board, map), 0.9 * map.unitPx];
+  const rect = focusRingOf(board, map);
+  const hit = 0.9 * map.unitPx;
   const middle = (from: number, length: number, at: number): number =>
     (Math.min(from, at - hit) + Math.max(from + length, at + hit)) / 2;
   return squareAround(

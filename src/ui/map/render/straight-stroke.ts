@@ -42,9 +42,9 @@ const candidateLines = (wanted: readonly CableCurve[], overshoot: number): Line[
     wanted
       .slice(i + 1)
       .flatMap((second) =>
-        CANDIDATES.flatMap((one) =>
+        CANDIDATES.flatMap((candidate) =>
           CANDIDATES.map((other) =>
-            through(pointOnCable(first, one), pointOnCable(second, other), overshoot),
+            through(pointOnCable(first, candidate), pointOnCable(second, other), overshoot),
           ),
         ),
       ),

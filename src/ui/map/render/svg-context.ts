@@ -78,7 +78,8 @@ export class SvgContext implements PaintContext {
   roundRect(x: number, y: number, width: number, height: number, r: number): void {
     const corner = (dx: number, dy: number): string =>
       `a${short(r)} ${short(r)} 0 0 1 ${short(dx)} ${short(dy)}`;
-    const [across, down] = [short(width - 2 * r), short(height - 2 * r)];
+    const across = short(width - 2 * r);
+    const down = short(height - 2 * r);
     this.path +=
       `M${short(x + r)} ${short(y)}h${across}${corner(r, r)}v${down}${corner(-r, r)}` +
       `h-${across}${corner(-r, -r)}v-${down}${corner(r, -r)}Z`;

@@ -52,7 +52,8 @@ export function createFrameSource(
   let last = 0;
   let cuts = 0;
   let { mode } = app.store.getState();
-  let [paintedAt, movedAt] = [0, -Infinity];
+  let paintedAt = 0;
+  let movedAt = -Infinity;
   let repairedAt = -1;
   let known = app.store.getState().summary.operations;
   let operations = userOperationsById(known);
@@ -79,7 +80,8 @@ export function createFrameSource(
       sample.clear();
       repairedAt = frame.time < last || cutNow >= cuts ? -1 : frame.time;
     }
-    [last, cuts] = [frame.time, cutNow];
+    last = frame.time;
+    cuts = cutNow;
     const isCalm = hidesProtocol && isSampled && summary.election === undefined;
     const flights = frame.flights.filter(
       (flight) =>

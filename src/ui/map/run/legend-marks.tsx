@@ -43,12 +43,12 @@ type CableMark = (typeof CABLES | typeof MESSAGES)[number];
 const isOnCable = (mark: Mark): mark is CableMark =>
   [...CABLES, ...MESSAGES].some((one) => one === mark);
 
-const [WIDTH, HEIGHT, UNIT] = [84, 36, 16];
+const WIDTH = 84;
+const HEIGHT = 36;
+const UNIT = 16;
 const MIDDLE = { x: WIDTH / 2, y: HEIGHT / 2 };
-const [FROM, TO] = [
-  { ...MIDDLE, x: 10 },
-  { ...MIDDLE, x: WIDTH - 10 },
-];
+const FROM = { ...MIDDLE, x: 10 };
+const TO = { ...MIDDLE, x: WIDTH - 10 };
 const SAMPLE_CABLE = straightCurve(FROM, TO);
 const NO_MAP = { ...MUMBAI, hosts: {}, clients: {}, landRings: [], lakes: [] };
 const SAMPLE_LAYOUT: MapLayout = {

@@ -36,8 +36,8 @@ export function policyTags(
   return signs.flatMap(
     ({ host, statusLight, replicas: siteReplicas = [{ host, statusLight }] }) => {
       const latest = replicas
-        .filter((one) =>
-          siteReplicas.some((copy) => copy.host === one.host && copy.statusLight !== 'crashed'),
+        .filter((replica) =>
+          siteReplicas.some((copy) => copy.host === replica.host && copy.statusLight !== 'crashed'),
         )
         .map(({ changes }) => changes.at(-1));
       const names = latest.map((change) => name(change?.rule ?? null));

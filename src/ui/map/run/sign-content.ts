@@ -29,7 +29,7 @@ export function signContentOf(
   const readStatus = readStatuses[slot];
   // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
   const isDark = readStatus === null && !isDown;
-  const isAged = readStatuses.some((each) => each?.age !== undefined);
+  const isAged = readStatuses.some((status) => status?.age !== undefined);
   const ageText =
     readStatus?.age === undefined ? '' : words.phone.agoShort({ age: readStatus.age });
   // A host without a value shows a dash (down, or key deleted), or "no replica" if it never stores the key.

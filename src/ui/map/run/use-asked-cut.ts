@@ -17,7 +17,8 @@ export function useAskedCut() {
   const whereOn = (fibre: string): number => cut?.where?.[cut.fibres.indexOf(fibre)] ?? 500;
   const labelOf = ({ fibre, name }: CableModel): string => {
     const { a, b } = app.store.getState().scenario.fibres.find(({ id }) => id === fibre)!;
-    const [fromPlace, toPlace] = [placeName(words, a), placeName(words, b)];
+    const fromPlace = placeName(words, a);
+    const toPlace = placeName(words, b);
     return words.map.cable({ name, fromPlace, toPlace, isCut: true, isToggle: true });
   };
   return {

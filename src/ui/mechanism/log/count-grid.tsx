@@ -49,7 +49,7 @@ export function CountGrid(props: {
     return {
       shape: state,
       text: `${number}`,
-      badge: clients.map((one) => badgeOf(words, one)).join(' '),
+      badge: clients.map((client) => badgeOf(words, client)).join(' '),
     };
   };
   const { columns, widths, used, isShort, isWide, hasRuns, runsIn } = placeRuns(

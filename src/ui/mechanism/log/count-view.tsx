@@ -30,7 +30,9 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
     writesIn(some.filter(({ cells }) => cells[row]?.state === state));
   const losses = lossTexts(labels, sum('at-risk'), sum('lost')).join(', ');
   const surviving = columns.filter((column) => !isLoss(column));
-  const [added, behind, late] = [sum('new'), sum('missing', surviving), sum('caught-up')];
+  const added = sum('new');
+  const behind = sum('missing', surviving);
+  const late = sum('caught-up');
   const [tone, words] = losses
     ? ['bad', losses]
     : fork !== null && added > 0
@@ -124,7 +126,7 @@ export function CountView({ labels, snapshot }: Props) {
         )
       }
     >
-      <CountGrid title={text.log.title} {...{ labels, rows, columns, fork }} />
+      <CountGrid title={text.log.title} labels={labels} rows={rows} columns={columns} fork={fork} />
     </Frame>
   );
 }

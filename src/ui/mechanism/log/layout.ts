@@ -79,7 +79,8 @@ export interface Slot extends Pick<WriteColumn, 'id' | 'marks' | 'skipped'> {
 
 /** Leaves a column out. The next one takes over its marks, and counts it among the skipped. */
 function without(columns: readonly WriteColumn[], at: number): WriteColumn[] {
-  const [gone, next] = [columns[at]!, columns[at + 1]];
+  const gone = columns[at]!;
+  const next = columns[at + 1];
   const skipped = at === 0 ? 0 : gone.skipped + 1 + (next?.skipped ?? 0);
   const marks = [...new Set([...gone.marks, ...(next?.marks ?? [])])];
   return columns.toSpliced(at, 2, ...(next ? [{ ...next, skipped, marks }] : []));

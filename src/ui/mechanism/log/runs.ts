@@ -56,13 +56,19 @@ export function placeRuns(
     }),
   );
   // All columns have one scale, except those whose text needs more.
-  const needs = columns.map((one, at) => needOf(one, hasRuns ? one.count : at + 1, isWide));
-  let [spare, scaled] = [availableWidth, total];
+  const needs = columns.map((column, at) =>
+    needOf(column, hasRuns ? column.count : at + 1, isWide),
+  );
+  let spare = availableWidth;
+  let scaled = total;
   const densest = columns
     .map(({ count }, at) => ({ count, need: needs[at]! }))
     .toSorted((a, b) => b.need / b.count - a.need / a.count);
   for (const { count, need } of densest)
-    if (need * scaled > spare * count) [spare, scaled] = [spare - need, scaled - count];
+    if (need * scaled > spare * count) {
+      spare = spare - need;
+      scaled = scaled - count;
+    }
   const unit = isShort ? BOX : Math.min(spare / Math.max(1, scaled), hasRuns ? Infinity : BOX);
   const widths = needs.map((need, at) => Math.max(need, unit * columns[at]!.count));
   const runsIn = (row: number) =>
@@ -72,7 +78,8 @@ export function placeRuns(
       (a, b) =>
         isAlike(a, b, row) && (a.cells[row]?.state !== 'missing' || isLoss(a) === isLoss(b)),
     ).flatMap((run, at) => {
-      const [cell, count] = [joined(run, row), writesIn(run)];
+      const cell = joined(run, row);
+      const count = writesIn(run);
       return run.map(
         () => cell && { cell, count, span: run.length, number: hasRuns ? count : at + 1 },
       );

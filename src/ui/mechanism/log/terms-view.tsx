@@ -107,7 +107,10 @@ export function TermsView(props: { readonly labels: Labels; readonly snapshot: T
           {panels.map((panel, at) => (
             <Panel
               key={at}
-              {...{ labels, panel, length, isNarrow }}
+              labels={labels}
+              panel={panel}
+              length={length}
+              isNarrow={isNarrow}
               letter={capacity > 1 ? 'abcd'[at]! : null}
             />
           ))}

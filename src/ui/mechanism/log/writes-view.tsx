@@ -83,7 +83,7 @@ function Legend({ text, rows }: { readonly text: Text; readonly rows: readonly G
     const colours = new Set(
       cells
         .filter((cell) => (shape === 'late' ? cell?.isLate : cell?.shape === shape))
-        .map((one) => one!.colour),
+        .map((cell) => cell!.colour),
     );
     return (
       colours.size > 0 && (

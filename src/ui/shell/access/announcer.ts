@@ -65,7 +65,9 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     statementsOnPage().map(({ topic }) => [topic, 'spoken']),
   );
   let lastSpoken: readonly Statement[] = [];
-  let [actedAt, spokenAt, spokenSinceAction] = [performance.now(), -Infinity, 0];
+  let actedAt = performance.now();
+  let spokenAt = -Infinity;
+  let spokenSinceAction = 0;
   let { step } = paceOf();
 
   const noteAction = (): void => void ([actedAt, spokenSinceAction] = [performance.now(), 0]);
@@ -74,9 +76,9 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
   function readNews(now: number) {
     const statements = statementsOnPage();
     known = new Map(
-      statements.map((one) => [
-        one.topic,
-        isUnattended(one) ? 'spoken' : (known.get(one.topic) ?? now),
+      statements.map((statement) => [
+        statement.topic,
+        isUnattended(statement) ? 'spoken' : (known.get(statement.topic) ?? now),
       ]),
     );
     // A screen reader can come upon the region later, so it must not hold what is no longer so.
@@ -124,7 +126,8 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     if (!isComplete) return;
     lastSpoken = steady.map(({ statement }) => statement);
     for (const { topic } of lastSpoken) known.set(topic, 'spoken');
-    [spokenAt, spokenSinceAction] = [now, spokenSinceAction + 1];
+    spokenAt = now;
+    spokenSinceAction = spokenSinceAction + 1;
     speak(region, lastSpoken);
   }
 

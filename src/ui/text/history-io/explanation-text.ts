@@ -137,7 +137,8 @@ function reason(words: RecordMessages, result: ExplanationLike): string {
         say.and,
       );
     const { after, before } = contradiction;
-    const [operation, otherOperation] = [letter(0), letter(1)];
+    const operation = letter(0);
+    const otherOperation = letter(1);
     return say.contradiction({
       operation,
       otherOperation,

@@ -70,7 +70,8 @@ export function* breadthFirst<State extends SearchState>(
   space: Space<State>,
   { isGoal, isFinal, maxStates, maxSteps }: Question<State>,
 ): Generator<Coverage, Coverage & Finding> {
-  const [seen, queue] = [new SeenStates(), new Queue()];
+  const seen = new SeenStates();
+  const queue = new Queue();
   const isNew = (state: State) => seen.add(space.hashOf(state, 0), space.hashOf(state, 1));
   const stateAt = alongLineage(
     [0, space.initial],
@@ -79,10 +80,16 @@ export function* breadthFirst<State extends SearchState>(
   );
   isNew(space.initial);
   queue.push(0, 0);
-  let [depth, firstDeeper, visited, reportAt] = [0, 1, 0, 0];
+  let depth = 0;
+  let firstDeeper = 1;
+  let visited = 0;
+  let reportAt = 0;
   const coverage = (): Coverage => ({ states: seen.size, depth });
   for (let index = 0; index < queue.length; index++) {
-    if (index === firstDeeper) [depth, firstDeeper] = [depth + 1, queue.length];
+    if (index === firstDeeper) {
+      depth = depth + 1;
+      firstDeeper = queue.length;
+    }
     if (depth >= maxSteps) return { kind: 'unfinished', limit: 'steps', ...coverage() };
     if (seen.size >= maxStates) return { kind: 'unfinished', limit: 'states', ...coverage() };
     if (space.bytes > MOST_BYTES) return { kind: 'unfinished', limit: 'memory', ...coverage() };

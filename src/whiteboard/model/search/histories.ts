@@ -46,7 +46,7 @@ function withEvent(
     began: {
       began: began + 1,
       ended,
-      text: `${text}(${clients.map((one) => one.ended).join()}`,
+      text: `${text}(${clients.map((client) => client.ended).join()}`,
       notes,
     },
     ended: { began, ended: ended + 1, text: `${text} ${event.text})`, notes: '' },

@@ -7,7 +7,8 @@ export function alongLineage<Node, Value>(
   parentOf: (node: Node) => Node,
   next: (ofParent: Value, node: Node) => Value,
 ): (node: Node) => Value {
-  const [nodes, values] = [[root[0]], [root[1]]];
+  const nodes = [root[0]];
+  const values = [root[1]];
   const valueAt = (node: Node): Value => {
     const known = nodes.lastIndexOf(node);
     if (known >= 0) return values[known]!;

@@ -103,10 +103,8 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 
   it('every question and database has other wordings, and every wording has its entry', async () => {
-    const [keys, entries] = [
-      Object.keys(await loadWordings(language)),
-      await library.load(language),
-    ];
+    const keys = Object.keys(await loadWordings(language));
+    const entries = await library.load(language);
     expect(keys.filter((key) => !entries.has(key))).toEqual([]);
     expect(
       [...entries.keys()].filter((key) => /^(question|database)/.test(key) && !keys.includes(key)),
@@ -227,7 +225,7 @@ describe('a symptom', () => {
     const missed = answerable.filter(
       ({ question, answers }) =>
         !isCovered(question) ||
-        !firstThree(question).some((key) => answers.some((one) => one === key)),
+        !firstThree(question).some((key) => answers.some((answer) => answer === key)),
     );
     expect(missed.length, JSON.stringify(missed)).toBeLessThanOrEqual(answerable.length / 5);
   });

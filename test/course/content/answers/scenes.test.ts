@@ -15,7 +15,7 @@ import { sized } from '../../../tiers.ts';
 import { lessonAt } from './played.ts';
 
 const SCENES = ANSWERS.filter(
-  (one, index) => ANSWERS.findIndex(({ scene }) => scene === one.scene) === index,
+  (answer, index) => ANSWERS.findIndex(({ scene }) => scene === answer.scene) === index,
 );
 const holdsIn = (step: LessonStep, scene: Scene, change: Partial<Run>): boolean =>
   markStep({ assertions: step.assertions! }, { ...scene, run: { ...scene.run, ...change } }).holds;
@@ -61,7 +61,10 @@ test.each([
   const lesson = lessonAt(id);
   const scene = scenesOf(lesson).at(-1)!;
   const path = `services.main.${field}`;
-  const settings = [...scene.run.settings.filter((one) => one.path !== path), { path, value }];
+  const settings = [
+    ...scene.run.settings.filter((setting) => setting.path !== path),
+    { path, value },
+  ];
   expect(holdsIn(lesson.steps.at(-1)!, scene, { settings })).toBe(false);
 });
 

@@ -40,7 +40,7 @@ const logs = ({ replicas, writes }: Simulation) =>
     .map(({ slot }) => writes.ofReplica(slot).log)
     .map((log) => log.entries.slice(0, log.length));
 const requestOf = ({ manualOperations, scenario }: Simulation, client: string) =>
-  manualOperations.find((one) => scenario.clients[one.client]!.id === client);
+  manualOperations.find((operation) => scenario.clients[operation.client]!.id === client);
 const holders = (simulation: Simulation, client: string): number =>
   logs(simulation).filter((log) =>
     log.some(({ request }) => request && request.id === requestOf(simulation, client)?.id),
@@ -49,7 +49,8 @@ const isLinearizable = (simulation: Simulation) => simulation.measures().violati
 
 /** What Alice and Bob read, if Bob began after Alice had finished. */
 function readInTurn(simulation: Simulation): string | null {
-  const [alice, bob] = [requestOf(simulation, 'alice'), requestOf(simulation, 'bob')];
+  const alice = requestOf(simulation, 'alice');
+  const bob = requestOf(simulation, 'bob');
   const isInTurn =
     alice?.outcome === 'ok' && bob?.outcome === 'ok' && alice.finishedAt < bob.invokedAt;
   return isInTurn ? `${alice.seen!.data} then ${bob.seen!.data}` : null;
@@ -95,7 +96,8 @@ const replaced: Finder = () => {
 };
 
 const overwritten: Finder = () => {
-  let [wasOnMajority, wasCommitted] = [false, false];
+  let wasOnMajority = false;
+  let wasCommitted = false;
   return (simulation) => {
     const copies = logs(simulation).filter((log) => log[2]?.term === 2).length;
     wasOnMajority ||= copies >= 3;
@@ -123,14 +125,15 @@ const duringWrite =
 
 const indistinguishable: Finder = (run) => {
   const interventions = run.interventions.filter(
-    (one) => one.kind !== 'invoke' || one.client !== 'writer',
+    (intervention) => intervention.kind !== 'invoke' || intervention.client !== 'writer',
   );
   const other = createSimulation({ ...run, interventions });
   let isAlike = true;
   return (simulation) => {
     other.runUntil(simulation.now);
     isAlike &&= JSON.stringify(simulation.inside(1)) === JSON.stringify(other.inside(1));
-    const [write, read] = [requestOf(simulation, 'writer'), requestOf(simulation, 'bob')];
+    const write = requestOf(simulation, 'writer');
+    const read = requestOf(simulation, 'bob');
     return (
       isAlike &&
       write?.outcome === 'ok' &&
@@ -194,7 +197,7 @@ describe.each(CLASSIC_SCENES)('the scene $id', (lesson) => {
 });
 
 const runOf = (id: string): Run =>
-  decisiveSteps(CLASSIC_SCENES.find((one) => one.id === id)!)[0]!.run;
+  decisiveSteps(CLASSIC_SCENES.find((scene) => scene.id === id)!)[0]!.run;
 
 test.each([
   ['proof', 'mode', 'cp'],
@@ -281,8 +284,8 @@ test.each(LINK_LANGUAGES)(
     for (const [id, words] of Object.entries(all))
       expect(Object.values(words).join(), id).not.toMatch(/PreVote|CheckQuorum|AppendEntries/);
     // A scene can be opened alone, so each that counts terms says in its first caption what one is.
-    for (const { id, steps } of CLASSIC_SCENES.filter((one) =>
-      /term \d/.test(Object.values(all[one.id]!).join()),
+    for (const { id, steps } of CLASSIC_SCENES.filter((scene) =>
+      /term \d/.test(Object.values(all[scene.id]!).join()),
     ))
       expect(all[id]![steps[0]!.caption!], id).toMatch(
         /term\b.*(election|चुनाव)|(election|चुनाव).*term\b/i,

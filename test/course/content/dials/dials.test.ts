@@ -32,7 +32,7 @@ test.each(Object.keys(DIALS))(
         const checked = await command(['check', file]);
         const { outcomes, consistency } = JSON.parse(simulated.stdout);
         const count = (...results: string[]) =>
-          result.requests.filter((one) => results.includes(one.result)).length;
+          result.requests.filter((request) => results.includes(request.result)).length;
         expect([outcomes.refused, outcomes.timedOut, consistency.staleReads]).toEqual([
           count('refused'),
           count('timedOut'),
@@ -60,7 +60,7 @@ function trackOf(
     .map(({ run, ...times }) =>
       measureRun({ ...times, run: { ...run, settings: run.settings.concat(bug ?? []) } }),
     )
-    .map(({ requests }) => requests.find((one) => one.client === client))
+    .map(({ requests }) => requests.find((request) => request.client === client))
     .map(({ isViolation, seen }) => (isViolation ? 'X' : seen === null ? '-' : seen / 100))
     .join('');
 }

@@ -175,7 +175,7 @@ describe('the exercises of the built-in lessons', () => {
 
   test('every exercise has a recorded solution, unless it is deliberately unsolvable', () => {
     const all = LESSONS.flatMap(({ id, steps }) =>
-      steps.flatMap((one) => (one.exercise ? `${id} ${one.caption}` : [])),
+      steps.flatMap((step) => (step.exercise ? `${id} ${step.caption}` : [])),
     );
     expect(Object.keys(solutions).toSorted(), 'the keys of solutions.json').toEqual(
       all.filter((name) => !UNSOLVABLE.includes(name)).toSorted(),

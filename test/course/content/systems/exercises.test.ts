@@ -56,7 +56,8 @@ describe.each(SEEDS)('on seed %i', { timeout: 120_000 }, (seed) => {
 
 test('the load chart counts refused work, and its strips count what the readings count', () => {
   const [over, under] = [1, 3].map((at) => trialOf('adaptive', optionsOf('adaptive')[at]));
-  const loads = ({ snapshot }) => snapshot.columns.map((one) => one.requests + one.replication);
+  const loads = ({ snapshot }) =>
+    snapshot.columns.map((column) => column.requests + column.replication);
   expect(Math.min(...loads(over).slice(1))).toBeGreaterThan(1);
   expect(Math.max(...loads(under))).toBeLessThan(1);
   // A Mumbai server has 20 shoppers, who each ask 2.5 times a second for 2.5 ms.

@@ -23,7 +23,7 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
   const scoreboard = allColumns(system);
   const choices = [system, ...views].flatMap((one) => one.choices ?? []);
   const endings = [system, ...demos].flatMap((one) => one.endings ?? []);
-  const steps = demos.flatMap((one) => one.steps);
+  const steps = demos.flatMap((demo) => demo.steps);
   const keys = Object.keys(withCountNames(en, system.readings, text));
   const after = (prefix: string): string[] =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
@@ -31,7 +31,7 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
   const resolved = resolveScenario(run);
   const { services, hosts } = resolved.ok ? resolved.value : scenario;
   const conditions = [
-    ...endings.flatMap((one) => one.if ?? []),
+    ...endings.flatMap((ending) => ending.if ?? []),
     ...scoreboard.flatMap(({ must }) => (must ? [must] : [])),
   ];
   const references: [what: string, named: readonly string[], known: readonly string[]][] = [

@@ -31,7 +31,7 @@ test.each(Object.keys(DIALS))(
   async (id) => {
     const { table, rerender } = await show(id);
     for (const [stop, position] of DIALS[id].stops.entries()) {
-      rerender(<DialFigure {...{ host, id, stop }} />);
+      rerender(<DialFigure host={host} id={id} stop={stop} />);
       const links = screen
         .getAllByRole('link')
         .map((link) => readFigure(link.getAttribute('href').slice(1)).link);

@@ -56,11 +56,9 @@ test('a task that was set without the test of liveness keeps its link, and offer
 
 test('links with exactly the same code share one test', () => {
   const { solution } = CHALLENGES[0];
-  const [first, later, other] = [
-    answerWith(solution),
-    answerWith(solution, 1000),
-    answerWith(`${solution}\n`),
-  ];
+  const first = answerWith(solution);
+  const later = answerWith(solution, 1000);
+  const other = answerWith(`${solution}\n`);
   const batches = batchesOf(taskAt('?code=converge'), [first, other, '', later, first]);
   expect(batches.map(({ answers }) => answers)).toEqual([[first, later], [other], ['']]);
 });

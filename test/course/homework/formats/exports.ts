@@ -56,11 +56,11 @@ const googleQuiz = (students: readonly Student[]): Sheet => [
       `${one} [Feedback]`,
     ]),
   ],
-  ...students.map((one, at) => [
+  ...students.map((student, at) => [
     WHEN,
     `s${at}@example.org`,
     '0.00 / 0',
-    ...[one.name, 'B2', inSentence(one, at)].flatMap((cell) => [cell, '-- / 0', '']),
+    ...[student.name, 'B2', inSentence(student, at)].flatMap((cell) => [cell, '-- / 0', '']),
   ]),
 ];
 
@@ -73,16 +73,16 @@ export const microsoftQuiz = (students: readonly Student[]): Sheet => [
     'Total points',
     ...['Your name', 'Your link'].flatMap((one) => [one, `Points - ${one}`, `Feedback - ${one}`]),
   ],
-  ...students.map((one, at) => [
+  ...students.map((student, at) => [
     String(at + 1),
     WHEN,
     'anonymous',
-    at % 2 === 0 ? one.name : '',
+    at % 2 === 0 ? student.name : '',
     '0',
-    one.name,
+    student.name,
     '0',
     'Good',
-    inSentence(one, at),
+    inSentence(student, at),
     '0',
     '',
   ]),
@@ -90,8 +90,8 @@ export const microsoftQuiz = (students: readonly Student[]): Sheet => [
 
 const moodleQuiz = (students: readonly Student[]): Sheet => [
   ['Last name', 'First name', 'Email address', 'Status', 'Started', 'Grade/10.00', 'Response 1'],
-  ...students.map((one, at) => {
-    const [first = '', ...last] = one.name.split(' ');
+  ...students.map((student, at) => {
+    const [first = '', ...last] = student.name.split(' ');
     return [
       last.join(' '),
       first,
@@ -99,7 +99,7 @@ const moodleQuiz = (students: readonly Student[]): Sheet => [
       'Finished',
       '12 January 2026, 9:41 AM',
       'Not yet graded',
-      inSentence(one, at) || '-',
+      inSentence(student, at) || '-',
     ];
   }),
 ];

@@ -8,7 +8,8 @@ import {
 } from '../../../../src/course/homework/formats/submissions.ts';
 import { linkOf, solutionAt } from './class.ts';
 
-const [A, B] = ['https://example.org/#1.AAAA', 'https://example.org/#1.BBBB'];
+const A = 'https://example.org/#1.AAAA';
+const B = 'https://example.org/#1.BBBB';
 
 function read(text: string, column?: string) {
   const result = readSubmissions(text, column);

@@ -183,7 +183,9 @@ const settingsOf = (database: string) =>
   );
 
 test('only PostgreSQL’s failover lacks a placement, and its note tells what we did', () => {
-  const lacking = RECORDED_SETTINGS.filter((one) => !SIDES.every((side) => recordingOf(one, side)));
+  const lacking = RECORDED_SETTINGS.filter(
+    (setting) => !SIDES.every((side) => recordingOf(setting, side)),
+  );
   expect(lacking).toEqual([{ database: 'postgresql', setting: 'failover' }]);
   const events = eventsOf(at('postgresql-failover').id);
   const secondsBetween = (from: string, to: string) =>
@@ -262,7 +264,9 @@ test('Cassandra loses nothing, as its note says', () => {
 });
 
 test('at QUORUM, Cassandra’s minority times out before it refuses, as its note says', () => {
-  for (const { id } of RECORDINGS.filter((one) => one.id.startsWith('cassandra-quorum'))) {
+  for (const { id } of RECORDINGS.filter((recording) =>
+    recording.id.startsWith('cassandra-quorum'),
+  )) {
     const errors = eventsOf(id).flatMap(({ side, error }) => (side === 'minority' && error) || []);
     expect(errors[0]).toMatch(/timeout/i);
     expect(errors).toContainEqual(expect.stringMatching(/Unavailable/));
@@ -291,7 +295,7 @@ test('a row states the range of its recordings, also for a mark that the shown o
 
 test('the talk shows five defaults, and then a database whose settings choose between silence and loss', () => {
   const [defaults, settings] = TALK_ROWS.map((rows) =>
-    rows.map((one) => recordingOf(one, 'minority')!),
+    rows.map((row) => recordingOf(row, 'minority')!),
   );
   expect(
     defaults!.map(({ database, setting }) =>

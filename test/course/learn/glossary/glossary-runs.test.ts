@@ -54,7 +54,9 @@ function shownBy({ state, progress: { lesson, stepIndex } }: ReturnType<typeof o
 }
 
 const outcomes = ({ manualOperations, scenario }: Simulation) =>
-  manualOperations.map((one) => `${scenario.clients[one.client]!.id} ${one.outcome}`);
+  manualOperations.map(
+    (operation) => `${scenario.clients[operation.client]!.id} ${operation.outcome}`,
+  );
 const balances = (it: Simulation) => it.replicas.map(({ slot }) => it.held(slot, 'wallet')?.data);
 const rafts = (it: Simulation) =>
   it.replicas.flatMap(({ slot }) => (it.inside(slot) as RaftInspection | undefined) ?? []);
@@ -123,7 +125,8 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
     expect(answered(at(10), 4, 8)).toEqual({ south: [false], north: [false] });
   },
   pacelc: ({ later }) => {
-    const [ap, cp] = [later(0), later(2)];
+    const ap = later(0);
+    const cp = later(2);
     expect([ap.mode('main'), cp.mode('main')]).toEqual(['ap', 'cp']);
     expect(cp.measures().periods).toHaveLength(1);
     expect(cp.measures().latency.write.p50).toBeGreaterThan(5 * ap.measures().latency.write.p50!);

@@ -38,7 +38,10 @@ function arithmeticOf({ scenario, interventions }: Run) {
   const { fibres, clients, services, hosts } = scenario as Scenario;
   const { mode, read, write, initial, keys, raft, retry } = services['main']!;
   const all = <K extends string>(kind: K) =>
-    interventions.filter((one): one is typeof one & { kind: K } => one.kind === kind);
+    interventions.filter(
+      (intervention): intervention is typeof intervention & { kind: K } =>
+        intervention.kind === kind,
+    );
   const cut = all('cut').flatMap((one) => one.fibres);
   const down = all('crash').map(({ host }) => host);
   const sideOf = (host: string) => {
@@ -51,7 +54,8 @@ function arithmeticOf({ scenario, interventions }: Run) {
   const n = hosts.length;
   const level = (given: unknown) =>
     mode === 'ap' ? 1 : mode === 'cp' ? (n + 1) / 2 : Number(given);
-  const [r, w] = [level(read), level(write)];
+  const r = level(read);
+  const w = level(write);
   const requests = all('invoke').map(({ client, request, at }) => {
     const { host } =
       all('move').find((one) => one.client === client) ?? clients.find(({ id }) => id === client)!;

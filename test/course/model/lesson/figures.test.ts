@@ -192,7 +192,7 @@ describe.each(SEEDS_THAT_ELECT_BKC)('the figures that carry a step alone, with s
     );
     const lanesWith = ({ marks, lanes }, is: string) =>
       marks
-        .filter((one) => one.is === is)
+        .filter((mark) => mark.is === is)
         .map(({ lane }) => lanes[lane].id)
         .toSorted();
     expect(

@@ -180,7 +180,8 @@ it('a cut during a demo hands the run over, every row is measured under it, and 
   await ui.eventually(() =>
     expect(tableRows().join()).toMatch(/CP\) \| 7, the price \| 0,.*AP\) \| 0 \| [67], the price$/),
   );
-  const [rows, { run }] = [tableRows(), ui.state()];
+  const rows = tableRows();
+  const { run } = ui.state();
   await userEvent.click(get.radio(/AP/));
   await ui.eventually(() => expect([ui.state().mode, ...tableRows()]).toEqual(['ap', ...rows]));
   await userEvent.click(get.button('Watch the demo'));

@@ -117,7 +117,8 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     await forAll(fc.array(transfer, { minLength: 1, maxLength: 6 }), (drawn) => {
       const accounts: Record<string, number> = { ...init };
       const rows = drawn.map(({ from, step, amount, seen }, at): Row => {
-        const [payer, payee] = [names[from]!, names[(from + step) % 3]!];
+        const payer = names[from]!;
+        const payee = names[(from + step) % 3]!;
         if (seen === 'whole' || seen === 'taken') accounts[payer]! -= amount;
         if (seen === 'whole' || seen === 'put') accounts[payee]! += amount;
         return [at, 'invoke', 'transfer', move(payer, payee, amount)];

@@ -59,7 +59,8 @@ test('the checker finds a violation on one key even if another key’s history w
 });
 
 test('if two keys have violations, the earlier violation is reported', () => {
-  const [early, late] = [whole(1, 'dequeue', null, 7, 'b'), whole(1, 'dequeue', null, 7, 'a')];
+  const early = whole(1, 'dequeue', null, 7, 'b');
+  const late = whole(1, 'dequeue', null, 7, 'a');
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...early, ...late];
   expect(judgeLinearizable(queues(events))).toMatchObject({ verdict: 'violated', firstBad: 3 });
   // The earlier violation wins even if the two are one event apart, whichever key is searched first.

@@ -30,7 +30,8 @@ function shifted(events: Events, by: 1 | -1): Events {
   events.forEach((event, at) => {
     const other = events[at + by];
     if (event.type !== 'ok' || other?.type !== 'invoke' || other.process === event.process) return;
-    [after[at], after[at + by]] = [other, event];
+    after[at] = other;
+    after[at + by] = event;
   });
   return after;
 }

@@ -140,9 +140,9 @@ test('a register counterexample is minimal: removing a read, or a write along wi
     expect(isExplained(alone(history, members))).toBe(false);
     for (const gone of members) {
       const rest = members.filter(
-        (each) =>
-          each !== gone &&
-          !(gone.f === 'write' && each.answered === gone.asked && each.f === 'read'),
+        (member) =>
+          member !== gone &&
+          !(gone.f === 'write' && member.answered === gone.asked && member.f === 'read'),
       );
       expect(isExplained(alone(history, rest))).toBe(true);
     }
@@ -164,7 +164,8 @@ test('a counterexample’s cycle has only true ordering edges, and each suggeste
     if (edges.length > 0) cycles++;
     edges.forEach(({ from, to, why }, at) => {
       expect(edges[(at + 1) % edges.length]!.from).toBe(to);
-      const [a, b] = [operations[from]!, operations[to]!];
+      const a = operations[from]!;
+      const b = operations[to]!;
       if (why === 'real-time') expect(a.end).toBeLessThan(b.call);
       if (why === 'reads-from') {
         if (model === 'kv-append') expect(b.answered).toContain(a.asked);

@@ -191,7 +191,8 @@ export function isLinearizablePlain(
         if (!list.some((other) => same(other.state, next) && equal(other.placed, now))) {
           list.push({ placed: now, state: next });
           choices.push({ entry, state });
-          [state, placed] = [next, now];
+          state = next;
+          placed = now;
           unlink(entry);
           unlink(entry.end);
           if (entry.end.at !== Infinity) due--;

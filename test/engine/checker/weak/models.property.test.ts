@@ -94,8 +94,8 @@ describe.each([
         const judged = (left: readonly number[]): unknown =>
           new WeakModels(subHistory(transactions, left)).judge(model).verdict;
         expect(judged(operations)).toBe('violated');
-        for (const each of operations) {
-          expect(judged(operations.filter((other) => other !== each))).toBe('ok');
+        for (const operation of operations) {
+          expect(judged(operations.filter((other) => other !== operation))).toBe('ok');
         }
       });
       expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(RUNS / 50);

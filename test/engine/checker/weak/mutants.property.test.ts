@@ -34,7 +34,9 @@ const distorting =
 const without = (
   drop: (access: TransactionAccess, all: readonly TransactionAccess[]) => boolean,
 ): Judge =>
-  distorting(({ accesses }) => ({ accesses: accesses.filter((each) => !drop(each, accesses)) }));
+  distorting(({ accesses }) => ({
+    accesses: accesses.filter((accesse) => !drop(accesse, accesses)),
+  }));
 
 const MUTANTS: Readonly<Record<string, readonly [Judge, readonly WeakModel[]]>> = {
   'drops operations with an unknown outcome': [

@@ -16,10 +16,8 @@ const [write, read, update] = records as [OperationRecord, OperationRecord, Oper
 test('an operation is converted to a transaction of its known reads and its possible writes', () => {
   const accessesOf = (record: OperationRecord, outcome: OperationRecord['outcome'] = 'ok') =>
     transactionsOfRecords([{ ...record, outcome }])[0]!.accesses.map(({ f, value }) => [f, value]);
-  const [saw, made] = [
-    ['read', write.id],
-    ['write', update.id],
-  ];
+  const saw = ['read', write.id];
+  const made = ['write', update.id];
   expect([accessesOf(write), accessesOf(read), accessesOf(update)]).toEqual([
     [['write', write.id]],
     [saw],

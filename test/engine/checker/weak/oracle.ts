@@ -34,7 +34,9 @@ function explained(
   there: readonly number[],
 ): boolean {
   const writes = (i: number, key: string): readonly Held[] =>
-    all[i]!.accesses.filter((each) => each.f === 'write' && each.key === key).map((e) => e.value);
+    all[i]!.accesses.filter((accesse) => accesse.f === 'write' && accesse.key === key).map(
+      (e) => e.value,
+    );
   /**
    * Maps each transaction to its reads of other transactions' writes, as [key, writer] pairs, or to null if a read is
    * impossible.

@@ -160,7 +160,9 @@ test('reading the value of a failed write is reported as a `thin-air` read', () 
   const rungsWhere = (history: RecordedHistory, refused: number) => {
     const { records } = imported(history)!;
     return modelReportOf(
-      records.map((one, at) => (at === refused ? { ...one, outcome: 'failed' as const } : one)),
+      records.map((record, at) =>
+        at === refused ? { ...record, outcome: 'failed' as const } : record,
+      ),
     ).rungs;
   };
   // Below, the `cas` (operation 0) is marked as failed, so the update that reads 1 sees a value that was never written.

@@ -22,7 +22,8 @@ import { hi } from '../../../../src/ui/text/problems/hi.ts';
 import { threeCityScenario } from '../../../course/content/systems/paytm/random-runs.ts';
 import { blockage, ms, partition, runOf, update } from '../../runs.ts';
 
-const [ASHA, RAVI] = ['near:asha', 'far:ravi'];
+const ASHA = 'near:asha';
+const RAVI = 'far:ravi';
 const FLOW = 'services.shop.keys.near.flow';
 const raft = { checkQuorum: false };
 

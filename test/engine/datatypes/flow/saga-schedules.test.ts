@@ -43,7 +43,7 @@ function shortened(scenario: Scenario, customers: RegExp, without: string[] = []
   const times = { start: SECOND, end: 6 * SECOND, gapMin: SECOND, gapMax: 2 * SECOND };
   const clients = scenario.clients
     .filter(({ id }) => customers.test(id))
-    .map((one) => ({ ...one, workload: { ...one.workload!, ...times } }));
+    .map((client) => ({ ...client, workload: { ...client.workload!, ...times } }));
   const isNeeded = (key: string): boolean =>
     !/(buyer|diner)-/.test(key) || clients.some(({ workload }) => workload.keys[0] === key);
   const kept = Object.entries(scenario.services)
@@ -58,7 +58,7 @@ function shortened(scenario: Scenario, customers: RegExp, without: string[] = []
 function heldIn(run: Simulation, service: string, key: string) {
   const index = Object.keys(run.scenario.services).indexOf(service);
   return run.replicas
-    .filter((one) => one.service === index)
+    .filter((replica) => replica.service === index)
     .map(({ slot }) => run.held(slot, key)!);
 }
 
@@ -151,7 +151,8 @@ describe.each([
   }
 
   test(`stock, money and orders are consistent after each of ${SCHEDULES} random fault schedules`, () => {
-    let [disturbed, fruitful] = [0, 0];
+    let disturbed = 0;
+    let fruitful = 0;
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const run = settled(seed);
       expect(disagreements(run), `seed ${seed}`).toEqual([]);

@@ -106,8 +106,8 @@ function runsOn(hosts: readonly string[]): fc.Arbitrary<Run> {
         duration: 22 * SECOND,
         detectionDelay: ms(50),
         sites: hosts.map((id, at) => ({ id, lon: 73 + 2 * at, lat: 25 - at * at })),
-        fibres: fibres.map((one) => ({
-          ...one,
+        fibres: fibres.map((fibre) => ({
+          ...fibre,
           latency: { kind: 'uniform', min: ms(5), max: ms(25) },
         })),
         hosts: hosts.map((id) => ({ id, site: id, disk: { kind: 'constant', micros: ms(2) } })),

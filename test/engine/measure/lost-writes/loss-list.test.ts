@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { LossList } from '../../../../src/engine/measure/lost-writes/loss-list.ts';
 import { operationId } from '../../../../src/engine/model.ts';
 
-const [WRITE, UPDATE] = [operationId(0, 0), operationId(1, 0)];
+const WRITE = operationId(0, 0);
+const UPDATE = operationId(1, 0);
 const lossAt = (at: number) => ({ version: WRITE, key: 'wallet', at });
 
 function lostDuringUpdateOf(key: string): LossList {

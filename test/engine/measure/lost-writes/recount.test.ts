@@ -10,7 +10,7 @@ const RUNS = sized(60, 5000);
 /** The lists that a faulty meter might give: one that omits a loss, and one that invents a loss. */
 function* miscounted({ history }, lostWrites) {
   for (const omitted of lostWrites)
-    yield [`omits ${omitted.cause}`, lostWrites.filter((one) => one !== omitted)];
+    yield [`omits ${omitted.cause}`, lostWrites.filter((write) => write !== omitted)];
   const kept = history.findLast(
     ({ id, op, outcome }) =>
       op.f !== 'read' && outcome === 'ok' && !lostWrites.some(({ version }) => version === id),

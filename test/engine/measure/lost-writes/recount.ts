@@ -112,8 +112,10 @@ export class Recount implements RunObserver {
 
   /** What the replicas held just before the microsecond `at`, and during it. Of a forked log, the winning branch counts. */
   private around(at: number): Held[] {
-    const before = this.moments.findLast((one) => one.at < at)!;
-    return [before, ...this.moments.filter((one) => one.at === at)].map(({ winning }) => winning);
+    const before = this.moments.findLast((moment) => moment.at < at)!;
+    return [before, ...this.moments.filter((moment) => moment.at === at)].map(
+      ({ winning }) => winning,
+    );
   }
 
   private readLogs(into = this.logs): void {
@@ -138,7 +140,9 @@ const heldBy = (replicas: readonly ReplicaView[]): Held => ({
 
 function includes(held: Held, { id, op }: OperationRecord, overwrites: Overwrite[]): boolean {
   if (op.key === PAID)
-    return held.balances.some((one) => Math.floor((BALANCE - one) / op.change.amount) % 4 > 0);
+    return held.balances.some(
+      (balance) => Math.floor((BALANCE - balance) / op.change.amount) % 4 > 0,
+    );
   const builtOn = new Set(held.lasts);
   for (const one of builtOn)
     for (const [write, replaced] of overwrites) if (write === one) builtOn.add(replaced);

@@ -25,7 +25,8 @@ test('randomly chosen quorums are uniformly distributed and reproducible from th
     const random = { readFanout: 'random-quorum', writeFanout: 'random-quorum', salt } as const;
     const nodes = new Cluster(3, { ...NO_REPAIR, ...random });
     for (let i = 0; i < 240; i++) nodes.perform(0, pay(1));
-    const [reads, writes] = [askedIn(nodes, 'read'), askedIn(nodes, 'write')];
+    const reads = askedIn(nodes, 'read');
+    const writes = askedIn(nodes, 'write');
     for (const asked of [reads, writes]) {
       for (const pair of ['01', '02', '12']) {
         // Each of the 3 replica pairs should be drawn 80 times in 240, give or take 37 (5 standard deviations).
@@ -115,7 +116,8 @@ test('Cassandra: the speculative retry delay is a percentile of read latency, in
   const nodes = new Cluster(3, { ...NO_REPAIR, speculativeRetry: '80p' });
   /** Returns the latency of a read whose first request to another replica is lost. */
   const rescued = (): number => {
-    const [id, began] = [nodes.invoke(0, read()), nodes.now];
+    const id = nodes.invoke(0, read());
+    const began = nodes.now;
     nodes.drop(0, nodes.flights[0]!.to);
     while (!nodes.replies.has(id)) nodes.run(MS);
     return nodes.now - began;

@@ -49,7 +49,8 @@ test('the computed minimum overlap of read and write quorums matches brute force
       const regionOf = (replica: number): string => regions[replica]!;
       const asked = (level: ConsistencyLevel, local: number): Requirement =>
         requirement(level, owners, regionOf, regions[local % regions.length]!);
-      const [waits, asks] = [asked(w, at), asked(r, at2)];
+      const waits = asked(w, at);
+      const asks = asked(r, at2);
       const possible = (required: Requirement): boolean =>
         shortage(required, owners, regionOf) === null;
       if (!possible(waits) || !possible(asks)) return;

@@ -24,7 +24,8 @@ import {
 const ISLAND = groups([0, 1], [2, 3, 4]);
 
 test('Dynamo §4.2 a joining replica takes over some keys, and no key moves between the existing replicas', () => {
-  const [four, five] = [ringOf([0, 1, 2, 3], 1), ringOf([0, 1, 2, 3, 4], 1)];
+  const four = ringOf([0, 1, 2, 3], 1);
+  const five = ringOf([0, 1, 2, 3, 4], 1);
   const keys = Array.from({ length: 1000 }, (_, index) => `wallet-${index}`);
   const first = (ring: typeof four, key: string): number => preferenceOrder(ring, key)[0]!;
   const moved = keys.filter((key) => first(four, key) !== first(five, key));
@@ -45,7 +46,9 @@ test('Dynamo §4.3 a key is stored on exactly the first n replicas of its prefer
 });
 
 test('Dynamo §4.4: in the paper’s vector clock example, version D5 reconciles the concurrent versions D3 and D4', () => {
-  const [Sx, Sy, Sz] = [0, 1, 2];
+  const Sx = 0;
+  const Sy = 1;
+  const Sz = 2;
   const d1 = advanceVector([], Sx, 1);
   const d2 = advanceVector(d1, Sx, 2);
   const d3 = advanceVector(d2, Sy, 1);
@@ -192,7 +195,8 @@ test('Cassandra: a request without a reachable quorum fails before any message i
 test('as in Cassandra, a write times out after 2 s and a read after 5 s', () => {
   const nodes = new Cluster(3);
   const alone = groups([0], [1], [2]);
-  const [wrote, saw] = [nodes.invoke(0, write(500)), nodes.invoke(1, read())];
+  const wrote = nodes.invoke(0, write(500));
+  const saw = nodes.invoke(1, read());
   nodes.run(2 * SECOND - 1, alone);
   expect(nodes.replies.size).toBe(0);
   nodes.run(1, alone);

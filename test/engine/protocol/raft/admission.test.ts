@@ -26,7 +26,10 @@ function retrying(id: 'same' | 'new', service: Partial<ServiceSettings> = {}): S
     retry: { backoff: [ms(1000), ms(2000)], id },
     ...service,
   });
-  return { ...scenario, clients: scenario.clients.map((one) => ({ ...one, deadline: ms(500) })) };
+  return {
+    ...scenario,
+    clients: scenario.clients.map((client) => ({ ...client, deadline: ms(500) })),
+  };
 }
 
 const dropAnswer: Intervention = {
@@ -195,7 +198,8 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
       const scenario = crowded(60, 500, 4000, service, { hosts, waitingRoom: { rate: 80 } });
       const run = ran(scenario, 3000);
       expect(Math.min(run.congestion.waiting, run.congestion.retrying.length)).toBeGreaterThan(0);
-      const [clone, whole] = [run.clone(), ran(scenario, 8000)];
+      const clone = run.clone();
+      const whole = ran(scenario, 8000);
       for (const each of [run, clone]) {
         each.runUntil(ms(8000));
         expect([each.traceHash(), each.congestion]).toEqual([whole.traceHash(), whole.congestion]);

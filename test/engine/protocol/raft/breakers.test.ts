@@ -8,7 +8,8 @@ import {
 import type { Breakers } from '../../../../src/engine/protocol/raft/breakers.ts';
 
 const SETTINGS = { after: 3, pause: 100 };
-const [EARLIER, TRIAL] = [1, 2];
+const EARLIER = 1;
+const TRIAL = 2;
 const entered = (breakers: Breakers, requiredServices: string[], now: number, isUnderWay = true) =>
   admitThroughBreakers(breakers, { id: TRIAL, requiredServices }, SETTINGS, now, () => isUnderWay);
 const timeouts = (count: number, from: Breakers, now: number): Breakers =>

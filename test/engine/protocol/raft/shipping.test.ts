@@ -209,7 +209,8 @@ describe('failover and replication metrics', () => {
     const failed = simulation.history.filter(
       ({ replica, op, outcome }) => replica === 1 && op.f !== 'read' && outcome !== 'ok',
     );
-    const [from, to] = [failed[0]!.invokedAt, failed.at(-1)!.finishedAt];
+    const from = failed[0]!.invokedAt;
+    const to = failed.at(-1)!.finishedAt;
     expect([from, to].map((at) => Math.round((2 * at) / S) / 2)).toEqual([3.5, 6]);
     expect(value(simulation, 'longestOutage', { site: 'b', operation: 'write' })).toBe(
       (to - from) / MS,

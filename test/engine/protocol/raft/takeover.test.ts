@@ -116,7 +116,7 @@ describe('a multi-step payment during the failover of a service that it calls', 
       },
       clients: clients
         .slice(0, 8)
-        .map((one) => ({ ...one, service: 'shop', site: 'a', host: 'a' })),
+        .map((client) => ({ ...client, service: 'shop', site: 'a', host: 'a' })),
     };
   }
   /** Ids of acknowledged payments that have no debit in the new primary's account. */

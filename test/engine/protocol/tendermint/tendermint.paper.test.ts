@@ -22,7 +22,8 @@ const payment = (client: number) =>
   }) as const;
 const block = (id: number, more: Partial<LedgerBlock> = {}): LedgerBlock =>
   sealed({ parent: 0, height: 1, by: 0, requests: [payment(id)], ...more });
-const [A, B] = [block(1), block(2)];
+const A = block(1);
+const B = block(2);
 const NAMES = new Map<unknown, string>([
   [A.id, '1'],
   [B.id, '2'],

@@ -266,7 +266,7 @@ test('the three-city template has the India scenario’s latencies and a predefi
     [1, 2],
     [1, 2],
   ]);
-  const [again] = [defaultLink(cities, 'mumbai', 'delhi')];
+  const again = defaultLink(cities, 'mumbai', 'delhi');
   expect(again).toEqual({ ...cities.fibres[0], id: 'cable-1' });
 });
 

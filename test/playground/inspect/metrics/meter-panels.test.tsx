@@ -134,7 +134,9 @@ describe('the Metrics panel', () => {
     const max = ui
       .state()
       .summary.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')
-      .filter((one) => one.finishedAt - one.invokedAt >= (latency.write.max ?? 0));
+      .filter(
+        (operation) => operation.finishedAt - operation.invokedAt >= (latency.write.max ?? 0),
+      );
     expect(await listedRequests(ui)).toHaveLength(max.length);
   });
 

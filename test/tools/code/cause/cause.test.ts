@@ -17,7 +17,9 @@ const step = (
 ) => ({ id, at: at * MS, replica, trigger, sent, declared: null }) as CauseStep;
 
 describe('the diagram of a cause', () => {
-  const [quick, held, lost] = [message(1, 10, 2), message(3, 40, 7), message(1, 10, null)];
+  const quick = message(1, 10, 2);
+  const held = message(3, 40, 7);
+  const lost = message(1, 10, null);
   const steps = [
     step(1, 10, 0, { kind: 'timer' }, [quick, lost]),
     step(2, 30, 1, { kind: 'message', message: quick }),

@@ -56,7 +56,7 @@ const checked = (simulation: Simulation) =>
     return {
       verdict: verdicts.includes('violated')
         ? 'violated'
-        : (verdicts.find((one) => one !== 'ok') ?? 'ok'),
+        : (verdicts.find((verdict) => verdict !== 'ok') ?? 'ok'),
       unchecked: judgements
         .filter(({ model }) => model === 'unchecked')
         .reduce((sum, { operations }) => sum + operations, 0),

@@ -158,7 +158,8 @@ describe('inference of a key’s initial value from a history', () => {
   });
 
   test('a read of nil is ignored only if a data model that treats it as an unknown result is named', () => {
-    const [nil, two] = [reads('tea', 'nil'), reads('tea', '2')];
+    const nil = reads('tea', 'nil');
+    const two = reads('tea', '2');
     expect(verdictAndWarnings([...two, ...nil])).toEqual(['unknown', 'nil-reads']);
     const zero = reads('tea', '0');
     expect(verdictAndWarnings([...nil, ...zero], { model: 'cas-jepsen' })).toEqual(['ok']);

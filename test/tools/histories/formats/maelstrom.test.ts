@@ -188,7 +188,7 @@ test.each([
   'warns with `%s` when a read returns “key not found” for a key that is known to exist',
   (kind, events) => {
     const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
-    const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);
+    const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((warning) => warning.kind);
     expect(kinds(...events, ...absent)).toContain(kind);
     expect(kinds(absent[0]!, ...events, absent[1]!)).not.toContain(kind);
   },

@@ -82,7 +82,8 @@ describe('reading histories in Jepsen’s EDN format', () => {
   });
 
   test('integers beyond double precision stay distinct', () => {
-    const [a, b] = ['9007199254740992', '9007199254740993'];
+    const a = '9007199254740992';
+    const b = '9007199254740993';
     const edn = readOne(`[0 :invoke :write ${a}] [1 :invoke :write ${b}]`);
     const json = readOne(`[[0,"invoke","write",${a}],[1,"invoke","write",${b}]]`);
     expect(edn.events.map(({ value }) => value)).toEqual([a, b]);

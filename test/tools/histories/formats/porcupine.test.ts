@@ -108,7 +108,9 @@ describe.each([
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
     'a get with the ambiguous output %j gives a warning, and an `unknown` verdict only if the verdict depends on it',
     (output) => {
-      const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
+      const doubtful = get(output);
+      const fresh = get({ Value: 'a' });
+      const stale = get({ Value: 'z' });
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);
       expect(verdictAndWarnings(write(put('a'), doubtful, stale))).toEqual([
         'violated',
@@ -187,10 +189,8 @@ test('the checker agrees with a brute-force search on histories of MIT course 6.
   await forAll(sized(2000, 30_000), sensibleSteps, (steps) => {
     fc.pre(steps.some(({ err }) => err !== 'ErrMaybe'));
     const lines = steps.map(({ isPut, value, version, err, call, lasts }, ClientId) => {
-      const [some, none] = [
-        { Value: value, Version: version },
-        { Value: '', Version: 0 },
-      ];
+      const some = { Value: value, Version: version };
+      const none = { Value: '', Version: 0 };
       const Input = { Op: isPut ? 1 : 0, Key: 'k', ...(isPut ? some : none) };
       const Output = { ...(isPut || err !== 'OK' ? none : some), Err: err };
       return JSON.stringify({ ClientId, Input, Call: call, Output, Return: call + lasts });

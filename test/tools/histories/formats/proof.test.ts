@@ -94,7 +94,8 @@ test.each([
   ['times of day', (n: number) => `"10:00:0${n},250"`],
   ['nanoseconds since 1970', (n: number) => `179905680000000000${n}`],
 ])('a proof gives %s as the file has them', (_, timeAt) => {
-  const [write, stale] = ['"f":"write","value":1', '"f":"read","value":2'];
+  const write = '"f":"write","value":1';
+  const stale = '"f":"read","value":2';
   const text = [write, write, stale, stale]
     .map((fields, at) => {
       const type = at % 2 === 0 ? 'invoke' : 'ok';

@@ -52,7 +52,7 @@ test.each([
     );
     const { judgement, isolation } = judged(text);
     expect(judgement).toMatchObject({ model: 'rw-register', verdict: 'violated' });
-    expect([isolation?.anomalies.map((each) => each.name), isolation?.holds]).toEqual([
+    expect([isolation?.anomalies.map((anomaly) => anomaly.name), isolation?.holds]).toEqual([
       names,
       holds,
     ]);
@@ -177,7 +177,10 @@ describe('the unordered-queue model', () => {
     'reports a violation if the dequeued elements differ from the enqueued ones: %s element',
     (kind, broken) => {
       const { judgement, breaches } = judged(broken, { model: 'unordered-queue' });
-      expect([judgement.verdict, breaches.map((each) => each.kind)]).toEqual(['violated', [kind]]);
+      expect([judgement.verdict, breaches.map((breach) => breach.kind)]).toEqual([
+        'violated',
+        [kind],
+      ]);
     },
   );
 });

@@ -47,7 +47,7 @@ test.each(PAIRS)(
 
 test('the model of transactions follows from their steps, not from the lists that they read', () => {
   const steps = ['[[:w :x [1 2]]]', '[[:r :x [1 2]]]'];
-  const text = edn(...steps.flatMap((one) => [`0 invoke txn ${one}`, `0 ok txn ${one}`]));
+  const text = edn(...steps.flatMap((step) => [`0 invoke txn ${step}`, `0 ok txn ${step}`]));
   expect(judged(text).judgement).toMatchObject({ model: 'rw-register', verdict: 'ok' });
 });
 

@@ -17,7 +17,9 @@ function counterexampleOf(challenge: ChallengeId, source: string) {
 }
 
 const LOCAL = CHALLENGES[0].solution;
-const [GOSSIP, PRIMARY, ABD] = [example('gossip'), example('primary-backup'), example('abd')];
+const GOSSIP = example('gossip');
+const PRIMARY = example('primary-backup');
+const ABD = example('abd');
 const FORWARD = "node.send(PRIMARY, { type: 'forward', request });";
 const STORE = "op.waitsFor = 'stored';";
 const FALLBACK = `${edited(PRIMARY, FORWARD, `${FORWARD} node.state[request.id] = request; node.setTimer('' + request.id, 500);`)}

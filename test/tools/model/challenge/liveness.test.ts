@@ -125,5 +125,5 @@ test('a duplicated vote has the code’s own name, and the timeline stops at its
   expect(text).not.toContain('a heartbeat');
   const { event, contradiction } = stepsOf(simulate(run, (at + 1.5) / 1e6));
   expect(contradiction).toEqual([raft.at]);
-  expect(event).toEqual(expect.arrayContaining(raft.witnesses.map((one) => one.at)));
+  expect(event).toEqual(expect.arrayContaining(raft.witnesses.map((witness) => witness.at)));
 });

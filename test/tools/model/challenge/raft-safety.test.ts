@@ -20,7 +20,8 @@ function violationsIn(states: State[]) {
   ]);
 }
 
-const [L, F] = ['leader', 'follower'];
+const L = 'leader';
+const F = 'follower';
 
 // prettier-ignore
 test.each<[string, State[], unknown[]]>([

@@ -183,10 +183,11 @@ test.each([
   const source =
     id === 'always-answer'
       ? CHALLENGES[1].solution
-      : CHALLENGES.find((one) => one.id === id).solution;
+      : CHALLENGES.find((challenge) => challenge.id === id).solution;
   const seen = { duplicates: false, requests: false, down: 0, stopped: 0 };
   const note = ({ run: { interventions } }) => {
-    let [down, paused] = [0, 0];
+    let down = 0;
+    let paused = 0;
     for (const { kind, action } of interventions.toSorted((a, b) => a.at - b.at)) {
       down += { crash: 1, restart: -1 }[kind] ?? 0;
       paused += { pause: 1, resume: -1 }[kind] ?? 0;

@@ -89,7 +89,8 @@ describe('a level is struck out', () => {
   test('above its ceiling: at 1 ms a message, a leader of five takes 5 for a write and 1 for a read', () => {
     const at = (rate: number) =>
       measured(plan({ A: [2, rate], B: [2, 1], C: [1, 0] }, 20, { machine }));
-    const [below, above] = [at(300), at(360)];
+    const below = at(300);
+    const above = at(360);
     expect([reasons(below), reasons(above)]).toEqual([[null], ['over-capacity']]);
     expect(verdictOf(above)).toContain(
       'about 330 requests a second (170 writes), and you have 361',
@@ -428,7 +429,9 @@ describe('data residency', () => {
 
   test('is noted for money, with its source, and counts a witness', () => {
     const notes = (data: string) =>
-      resolved(fileOf(sites, 90, { data })).warnings.map((one) => decisionNoteText(en, one));
+      resolved(fileOf(sites, 90, { data })).warnings.map((warning) =>
+        decisionNoteText(en, warning),
+      );
     expect(notes('money')).toEqual([
       expect.stringMatching(/RBI.*6 April 2018.*: Frankfurt, Dubai\./),
     ]);

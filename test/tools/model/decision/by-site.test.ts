@@ -50,7 +50,7 @@ test.each([
 ] as const)('the empty sites of %j get replicas before a site is invented', (sites, replicas) => {
   const { plan: today, recommendation } = measured(plan(sites, 10, { survive: 'site' }));
   const [first] = layoutChangesFor(today.decision, recommendation);
-  expect(first!.decision.sites.map((one) => one.replicas)).toEqual(replicas);
+  expect(first!.decision.sites.map((site) => site.replicas)).toEqual(replicas);
 });
 
 test('the battery also fills an empty site before it invents one', () => {

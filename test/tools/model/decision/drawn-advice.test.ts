@@ -38,7 +38,7 @@ test.each(await drawn(sized(3, 200), 3))(
       expect([weak.losing, Math.max(...harm)], where).toEqual([0, 0]);
       expect(chosen.requirements.filter(({ status }) => status !== 'met')).toEqual([]);
       const fatal = chosen.survival[1]!.outcomes.filter(
-        (one) => one.failure.kind === 'lost' && stopsWrites(one),
+        (outcome) => outcome.failure.kind === 'lost' && stopsWrites(outcome),
       );
       expect(fatal, where).toHaveLength(weak.stopping);
       const hasOneOrder = ['RAFT', 'SERIAL', 'LOCAL_SERIAL'].includes(chosen.level);

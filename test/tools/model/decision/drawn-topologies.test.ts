@@ -84,7 +84,11 @@ test.each(await drawn(sized(1, 12), 2))(
       ]).recommendation;
       return [
         chosen?.level,
-        standings.map((one) => [one.ruledOutBecause, one.downHours.value.toFixed(6), one.writeP99]),
+        standings.map((standing) => [
+          standing.ruledOutBecause,
+          standing.downHours.value.toFixed(6),
+          standing.writeP99,
+        ]),
       ];
     };
     const names = ['Pune', 'दिल्ली', 'eu-west-1', 'Zone A', 'Mumbai'];

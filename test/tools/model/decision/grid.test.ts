@@ -39,7 +39,7 @@ const decisionWith = (change: Partial<DecisionInput> = {}): DecisionInput => ({
 function cellsOf(plan: GridPlan, row: number, ids = plan.columns.map(({ id }) => id)) {
   const { run, interventionsByColumn } = plan.rows[row]!;
   const chosen = ids.map(
-    (id) => interventionsByColumn[plan.columns.findIndex((one) => one.id === id)]!,
+    (id) => interventionsByColumn[plan.columns.findIndex((column) => column.id === id)]!,
   );
   const task = gridTask(plan, { run, interventionsByColumn: chosen }, 1);
   return [...measureFailures(task)].map((figures) => summariseCell([figures]));

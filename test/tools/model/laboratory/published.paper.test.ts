@@ -84,7 +84,8 @@ type Part = ReturnType<typeof part>;
  */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
-  const [usual, wide] = [estimateRows(asked, samples, 2), estimateRows(asked, samples, 4)];
+  const usual = estimateRows(asked, samples, 2);
+  const wide = estimateRows(asked, samples, 4);
   return asked.published.flatMap((row, i) => {
     const right = settles.includes(row.row)
       ? fitOf(row, usual[i]!) === 'fits'
@@ -142,7 +143,8 @@ const MAX_RUNS_FACTOR = 60;
 async function settle(asked: Part, most: number): Promise<ExperimentSample[]> {
   const samples: ExperimentSample[] = [];
   const open = (): boolean => {
-    const [usual, wide] = [estimateRows(asked, samples, 2), estimateRows(asked, samples, 4)];
+    const usual = estimateRows(asked, samples, 2);
+    const wide = estimateRows(asked, samples, 4);
     return asked.published.some(
       (row, i) => fitOf(row, usual[i]!) !== 'fits' && fitOf(row, wide[i]!) !== 'differs',
     );

@@ -162,7 +162,8 @@ test('the simulator matches the WARS model of quorum staleness across three data
   const scenario = parseScenario(JSON.parse(readFileSync(file, 'utf8')));
   if (!scenario.ok) throw new Error(`${scenario.problem.kind} at ${scenario.problem.path}`);
   const { latency, classes } = scenario.value.fibres[0]!;
-  const [usual, copy] = [sampler(latency), sampler(classes!.copy!)];
+  const usual = sampler(latency);
+  const copy = sampler(classes!.copy!);
   let reader = 0;
   const far = (from: number, to: number): number => (from === to ? 0 : 75);
   const legs = {

@@ -13,7 +13,8 @@ import { sized } from '../../../tiers.ts';
 import { SECOND, blockage, ms, outage, partition, simulated } from '../../../engine/runs.ts';
 
 const until = 8 * SECOND;
-const [FROM, TO] = [2 * SECOND, 6 * SECOND];
+const FROM = 2 * SECOND;
+const TO = 6 * SECOND;
 
 /** Sites that are all linked, each with a replica and a client. The first leads. */
 function scenarioOf(hosts: string[], service: object, timeline: readonly object[], seed = 1): Run {
@@ -52,7 +53,7 @@ const loss = (fibre: string, value: number, from = FROM, to = TO) => [
 ];
 const deafTo = (others: string[], host: string, from = FROM, to = TO) =>
   blockage(
-    others.map((one) => [one, host]),
+    others.map((other) => [other, host]),
     from,
     to,
   );
@@ -233,7 +234,8 @@ function hasEvidence({ reason, firstAt, lastAt }: ImpactCause, trace: ReturnType
 test('over drawn faults, each cause has its event in the trace, and a leaderless time has no writes', async () => {
   const named = new Set<string>();
   await forAll(sized(25, 1500), drawnRun, (run) => {
-    const [incident, trace] = [incidentOf(run), traceOf(run)];
+    const incident = incidentOf(run);
+    const trace = traceOf(run);
     for (const cause of incident.causes) {
       named.add(cause.reason);
       expect(hasEvidence(cause, trace), `${cause.reason} from ${cause.firstAt}`).toBe(true);
@@ -244,7 +246,7 @@ test('over drawn faults, each cause has its event in the trace, and a leaderless
     if (!trace.events.some(({ kind }) => kind === 'took-over') && trace.leads.length <= 2)
       expect(incident.kpis.falseAlarms).toBe(0);
     const writes = trace.simulation.history.filter((one) => one.op.f !== 'read' && isServed(one));
-    const silences = [...writes.map((one) => one.invokedAt), until].map(
+    const silences = [...writes.map((write) => write.invokedAt), until].map(
       (at, i, all) => (writes[i]?.finishedAt ?? at) - (all[i - 1] ?? 0),
     );
     expect(incident.longestLeaderless ?? 0).toBeLessThanOrEqual(
@@ -271,8 +273,9 @@ test('over drawn faults, an advice names a guarantee exactly if it is weaker', a
   let weaker = 0;
   await forAll(sized(4, 300), drawnRun, (run) => {
     const { scenario } = simulated(run, 0);
-    const [before, reruns] = [incidentOf(run), alternativesTo(run, scenario)];
-    const results = reruns.map((one) => incidentIn({ run: one.run, until }));
+    const before = incidentOf(run);
+    const reruns = alternativesTo(run, scenario);
+    const results = reruns.map((rerun) => incidentIn({ run: rerun.run, until }));
     for (const advice of adviceOf(before, reruns, results)) {
       const isWeaker = strengthOf(simulated(advice.run, 0).scenario) < strengthOf(scenario);
       const { text } = adviceText(wordingIn('en'), before, advice);

@@ -206,7 +206,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
       expect(wrong.size).toBeGreaterThan(10);
       expect(Object.values(incident.countsByClass).reduce((a, b) => a + b)).toBe(wrong.size);
       const sorted = (ids: Iterable<number>): number[] => [...ids].sort((a, b) => a - b);
-      const ofSites = incident.sites.flatMap((one) => [...one.unanswered, ...one.inconsistent]);
+      const ofSites = incident.sites.flatMap((site) => [...site.unanswered, ...site.inconsistent]);
       expect(sorted(ofSites)).toEqual(sorted(wrong));
       expect(sorted(incident.causes.flatMap(({ operations }) => operations))).toEqual(
         sorted(wrong),
@@ -237,7 +237,7 @@ test('links that are cut a microsecond apart all get the same detection time in 
   const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
   const { noticedAt } = events[ISLAND.length - 1]!;
   expect(noticedAt).toBeGreaterThan(at);
-  expect(events.map((one) => one.noticedAt)).toEqual(cuts.map(() => noticedAt));
+  expect(events.map((event) => event.noticedAt)).toEqual(cuts.map(() => noticedAt));
 });
 
 test('a consistency violation unrelated to a fault does not count as detecting that fault', () => {
@@ -258,7 +258,8 @@ test('the incident report of a fault-free run has no alerts, no suspected replic
 
 test('the worker’s incident report is the same whether computed incrementally or from scratch', () => {
   const ask = createIncidentReporter();
-  const [calm, faulty] = [planted('cp', []), planted('cp', [cut(ISLAND)])];
+  const calm = planted('cp', []);
+  const faulty = planted('cp', [cut(ISLAND)]);
   const steps = [
     [calm, 2.05],
     [faulty, 6.33],

@@ -213,12 +213,15 @@ function unrecovered(all: readonly Settled[], outcomes: string[]): (time: number
           newer.finishedAt < one.finishedAt,
       ),
   );
-  const spans = failures.map((one) => {
+  const spans = failures.map((failure) => {
     const ends = [
-      ...[...answers, ...failures].filter((other) => isSameRoute(one, other)),
-      ...answers.filter((other) => other.client === one.client && isSameKind(one, other)),
+      ...[...answers, ...failures].filter((other) => isSameRoute(failure, other)),
+      ...answers.filter((other) => other.client === failure.client && isSameKind(failure, other)),
     ].map(({ finishedAt }) => finishedAt);
-    return { from: one.finishedAt, to: Math.min(...ends.filter((at) => at > one.finishedAt)) };
+    return {
+      from: failure.finishedAt,
+      to: Math.min(...ends.filter((at) => at > failure.finishedAt)),
+    };
   });
   return (time) => spans.some(({ from, to }) => from <= time && time < to);
 }
@@ -276,14 +279,14 @@ export function recount(run: Run, until: number, limits: Thresholds) {
   const signals: Record<(typeof RECOUNTED)[number], (time: number) => number> = {
     suspicion: (time) => suspectedAt(time).length,
     lag: (time) => secondOf(time).lag,
-    violation: (time) => violations.filter((one) => isRecent(one.time, time)).length,
+    violation: (time) => violations.filter((violation) => isRecent(violation.time, time)).length,
     refusedWrites: shareOf(writes, ['failed']),
     errors: shareOf(history, ['failed', 'unknown']),
   };
   const alerts: RecountedAlert[] = [];
   for (let time = TICK; time <= until; time += TICK) {
     for (const name of RECOUNTED) {
-      let open = alerts.find((one) => one.name === name && one.clearedAt === null);
+      let open = alerts.find((alert) => alert.name === name && alert.clearedAt === null);
       if (signals[name](time) >= limits[name]) {
         if (!open)
           alerts.push((open = { name, raisedAt: time, clearedAt: null, isTruePositive: false }));

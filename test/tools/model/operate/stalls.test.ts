@@ -25,7 +25,7 @@ const UNTIL = 45 * SECOND;
 const RETRY = { backoff: [2, 4, 8, 16].map((n) => n * SECOND), id: 'same' } as const;
 const reportOn = (run: Run, until = UNTIL): Incident => incidentIn({ run, until })!;
 const alertsIn = ({ alerts }: Incident, name: AlertName) =>
-  alerts.filter((one) => one.name === name);
+  alerts.filter((alert) => alert.name === name);
 const summary = (incident: Incident): string =>
   JSON.stringify(summaryOf(wordingIn('en'), incident));
 
@@ -80,7 +80,7 @@ describe('an outage in which no operation fails', () => {
 
   test('blames unsent requests on the partition while it lasts, and then on the backoff', () => {
     const { causes } = reportOn(shop({ service: { retry: RETRY } }, cutBetween(4, 14)));
-    const lastOf = (reason: string) => causes.find((one) => one.reason === reason)!.lastAt;
+    const lastOf = (reason: string) => causes.find((cause) => cause.reason === reason)!.lastAt;
     expect(lastOf('no-quorum')).toBeLessThan(14 * SECOND);
     expect(lastOf('client-busy')).toBeGreaterThan(14 * SECOND);
   });
@@ -153,7 +153,7 @@ describe('a takeover across a partition', () => {
     const advice = adviceOf(
       reportOn(run),
       others,
-      others.map((one) => reportOn(one.run)),
+      others.map((other) => reportOn(other.run)),
     );
     const unforced = others.find(({ id }) => id === 'no-takeover')!;
     expect(reportOn(unforced.run)).toMatchObject({ inconsistent: 0, splitBrains: [] });
@@ -244,8 +244,11 @@ test(
     const outages: Record<string, number> = {};
     for (let seed = 1; seed <= RUNS; seed++) {
       const { mode, healthy, faulty } = drawn(seed);
-      const [calm, hit] = [new Watch(healthy).runUntil(UNTIL), new Watch(faulty).runUntil(UNTIL)];
-      const [quiet, incident, label] = [incidentOf(calm), incidentOf(hit), `seed ${seed}, ${mode}`];
+      const calm = new Watch(healthy).runUntil(UNTIL);
+      const hit = new Watch(faulty).runUntil(UNTIL);
+      const quiet = incidentOf(calm);
+      const incident = incidentOf(hit);
+      const label = `seed ${seed}, ${mode}`;
       expect.soft([quiet.stalls, alertsIn(quiet, 'outage')], label).toEqual([[], []]);
       const { requests, availability, overdue } = incident.outcomes.wholeRun;
       expect

@@ -86,7 +86,9 @@ test('a row says that a probe stood in, and which failover it needs', () => {
 
 test('a probe loses no write to one of its own that a pause delayed', () => {
   const table = tableOf(layout('QUORUM', 'vv vvc'));
-  expect(table.flatMap(({ outcomes }) => outcomes.filter((one) => one.lostWrites))).toEqual([]);
+  expect(table.flatMap(({ outcomes }) => outcomes.filter((outcome) => outcome.lostWrites))).toEqual(
+    [],
+  );
 });
 
 test('a standby loses up to its whole interval, and more if the primary is cut off first', () => {
@@ -154,7 +156,7 @@ test('an incident whose round trips exceed the election timeout is cured by long
   const run = shop({ latency: ms(190), deadline: 2 * SECOND, gap: () => ms(2100) });
   const until = 20 * SECOND;
   const reruns = alternativesTo(run, run.scenario);
-  const results = reruns.map((one) => incidentIn({ run: one.run, until }));
+  const results = reruns.map((rerun) => incidentIn({ run: rerun.run, until }));
   expect(adviceOf(incidentIn({ run, until })!, reruns, results)[0]!.id).toContain(
     'electionTimeoutMin',
   );
@@ -206,7 +208,7 @@ test('an application without a replica of its own leaves a member that has lost 
   expect(cell).toMatchObject({ tone: 'good', notes: [text.failover.site] });
   const keepsOldLeader = layout('RAFT', 'v vv c', { raft: { checkQuorum: false } });
   const apart = rowOf(keepsOldLeader, 'link').outcomes.filter(
-    (one) => one.failure.kind === 'apart',
+    (outcome) => outcome.failure.kind === 'apart',
   );
   expect(new Set(apart.map(({ writing }) => writing))).toEqual(new Set(['continues']));
 });

@@ -85,7 +85,8 @@ function check(layout: Layout, table: SurvivalTable, rates?: readonly number[]):
       expect(outcome.stoppedShare, where).toEqual(
         rates ? expect.closeTo(shareOf(rates, one, { stopped, writing })) : null,
       );
-      const [hit, isFinal] = [one.sites[0]!, one.kind.includes('lost')];
+      const hit = one.sites[0]!;
+      const isFinal = one.kind.includes('lost');
       expect(recovers, where).toBe(isFinal ? null : true);
       const isAlone = isFinal && confirmsAlone(sizes, layout.level, hit);
       // The answer to a distant client races with the copy, which counting cannot decide.

@@ -66,7 +66,9 @@ describe('a row', () => {
     const run = shop();
     const { services } = run.scenario;
     services['quick'] = { ...services['till']!, mode: 'ap' };
-    expect(rowOf(run, 'site').outcomes.filter((one) => one.destroyedWrites > 0)).toHaveLength(6);
+    expect(
+      rowOf(run, 'site').outcomes.filter((outcome) => outcome.destroyedWrites > 0),
+    ).toHaveLength(6);
   });
 
   test('does not excuse a site that has a quorum but misses the deadline', () => {

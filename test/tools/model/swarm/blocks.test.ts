@@ -36,7 +36,8 @@ test.each([
 );
 
 test('random BFT runs are valid and have at most f Byzantine replicas', () => {
-  const [kinds, sizes] = [new Set<string>(), new Set<string>()];
+  const kinds = new Set<string>();
+  const sizes = new Set<string>();
   for (const seed of seeds(15)) {
     const run = drawRun(seed, profileOf('bft'));
     expect(scenarioProblems(run.scenario)).toEqual([]);
@@ -134,7 +135,8 @@ test.each(['bft', 'longest-chain'] as const)(
   'in mode %s, a cloned simulation gives the same result as the original and does not affect it',
   (mode) => {
     const run = drawRun(3, profileOf(mode));
-    const [whole, original] = [createSimulation(run), createSimulation(run)];
+    const whole = createSimulation(run);
+    const original = createSimulation(run);
     whole.runUntil(60 * SECOND);
     original.runUntil(20 * SECOND);
     for (const simulation of [original.clone(), original]) {

@@ -249,7 +249,8 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
   function wentBack(simulation: Simulation): number {
     const lowest = new Map<string, number>();
     return acknowledged(simulation).filter(({ client, op, data, seen }) => {
-      const [name, balance] = [`${client} ${op.key}`, data ?? seen!.data!];
+      const name = `${client} ${op.key}`;
+      const balance = data ?? seen!.data!;
       const before = lowest.get(name) ?? Infinity;
       lowest.set(name, Math.min(before, balance));
       return balance > before;

@@ -27,7 +27,7 @@ function pasted(text: string, sites?: readonly string[]) {
   return {
     ...decision,
     names: decision.sites.map(({ id }) => id),
-    warnings: warnings.map((one) => decisionNoteText(en, one)),
+    warnings: warnings.map((warning) => decisionNoteText(en, warning)),
   };
 }
 

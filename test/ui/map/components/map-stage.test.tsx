@@ -137,10 +137,12 @@ test('Escape or a second finger cancels a drag that would cut network links', ()
 });
 
 test('a swipe cuts even if it starts on a board at the map’s edge, where a tap picks the replica', () => {
-  const [onStrokeEnd, onSign] = [vi.fn(), vi.fn()];
+  const onStrokeEnd = vi.fn();
+  const onSign = vi.fn();
   show({ onStrokeEnd, onSign });
   const touch = { pointerType: 'touch', pointerId: 1 };
-  const [from, to] = [{ x: 10, y: on('harbour', 500).y }, on('harbour', 500)];
+  const from = { x: 10, y: on('harbour', 500).y };
+  const to = on('harbour', 500);
   const touchBoard = (type: 'Down' | 'Up', { x, y }: Point) =>
     fireEvent[`pointer${type}`](get.button('Worli has 600 rupees'), {
       ...touch,

@@ -125,7 +125,8 @@ test('a trackpad pinch zooms the map, and horizontal scrolling pans it', async (
 test('zooming the map changes neither the size of a replica’s label nor its offset from the replica', async () => {
   const { container } = render(<ControlledMap />);
   const board = () => container.querySelector('[data-host="bkc"] .map-board-casing');
-  const [width, x] = [board()?.getAttribute('width'), Number(board()?.getAttribute('x'))];
+  const width = board()?.getAttribute('width');
+  const x = Number(board()?.getAttribute('x'));
   const was = node('bkc').x;
 
   await wheel({ x: 500, y: 400 }, { deltaY: -500 });
@@ -167,7 +168,9 @@ test('the mouse wheel does not zoom the map during a drag that cuts network link
 });
 
 test('a second finger cancels a drag that would cut network links, and starts pinch zoom and pan', async () => {
-  const [onStrokeEnd, onStrokeCancel, onCable] = [vi.fn(), vi.fn(), vi.fn()];
+  const onStrokeEnd = vi.fn();
+  const onStrokeCancel = vi.fn();
+  const onCable = vi.fn();
   render(
     <ControlledMap onStrokeEnd={onStrokeEnd} onStrokeCancel={onStrokeCancel} onCable={onCable} />,
   );

@@ -44,7 +44,8 @@ const SIZES: [number, number, PresenterScale][] = [
 
 /** The areas of the controls that lie on top of the map: the legend button and the map selector. */
 function overlaysOn(width: number, height: number): Rect[] {
-  const [right, bottom] = [(w: number) => width - w, (h: number) => height - h];
+  const right = (w: number) => width - w;
+  const bottom = (h: number) => height - h;
   return width > 560
     ? [
         { x: right(52), y: bottom(52), width: 44, height: 44 },

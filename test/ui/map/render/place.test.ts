@@ -244,7 +244,9 @@ function stepsOf(lesson: Lesson): Moment[] {
     compileLessonStep({ lesson, stepIndex }, scene, 0),
   );
   const clients = scenes.flatMap(({ run }) =>
-    run.interventions.flatMap((one) => ('client' in one ? one.client : [])),
+    run.interventions.flatMap((intervention) =>
+      'client' in intervention ? intervention.client : [],
+    ),
   );
   return scenes.map(({ run, until, shown }, index) => {
     const guided = guidedAt({ kind: 'lesson', id: lesson.id, inputMode: 'locked', steps }, index);
@@ -362,7 +364,7 @@ describe('no box on the map covers another or a replica, and each is nearest to 
     const faults: Intervention[][] = [
       ...cuts.map((cut): Intervention[] => [{ kind: 'cut', at, fibres: cut.fibres }]),
       ...hosts.flatMap(({ id, site }): Intervention[][] => {
-        const own = fibres.filter(({ a, b }) => a === site || b === site).map((one) => one.id);
+        const own = fibres.filter(({ a, b }) => a === site || b === site).map((fibre) => fibre.id);
         return [[{ kind: 'cut', at, fibres: own }], [{ kind: 'crash', at, host: id }], onHost(id)];
       }),
       ...fibres.map(({ id }): Intervention[] => [

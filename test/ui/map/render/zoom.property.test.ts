@@ -127,7 +127,8 @@ describe('the map layout after zooming', () => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
       for (const host of HOSTS) {
-        const [was, is] = [whole.nodes[host], closer.nodes[host]];
+        const was = whole.nodes[host];
+        const is = closer.nodes[host];
         if (!was || !is) throw new Error(`no node ${host}`);
         expect(is).toEqual(seenAt(view, whole, was));
         const [before, after] = [whole, closer].map(({ signs }) =>

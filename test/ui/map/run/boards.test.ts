@@ -151,5 +151,7 @@ test.each([
   const { signs } = mapModel(await loadWords('en'), state, takePicture(simulation).replicas, false);
   const primaries = signs.filter(({ isLeader }) => isLeader);
   expect(primaries).toHaveLength(2);
-  expect(primaries.filter((one) => !one.cannotConfirm).map(({ host }) => host)).toEqual(able);
+  expect(primaries.filter((primary) => !primary.cannotConfirm).map(({ host }) => host)).toEqual(
+    able,
+  );
 });

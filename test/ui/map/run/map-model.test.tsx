@@ -355,7 +355,8 @@ describe('under light traffic', () => {
       frame = takePicture(simulation);
       placesAt(now);
     }
-    const [first, second] = [placesAt(496), placesAt(512)];
+    const first = placesAt(496);
+    const second = placesAt(512);
     expect(Math.abs(second[0]! - first[0]!)).toBeGreaterThan(7);
     expect(Math.abs(second[0]! - first[0]!)).toBeLessThan(14);
     expect(placesAt(900)).toEqual(second);

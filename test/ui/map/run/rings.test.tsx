@@ -16,7 +16,8 @@ const at = (multiplier: number, playing = true): Partial<State> => ({
   playing,
   speed: { auto: false, multiplier, reason: 'chosen' },
 });
-const [FULL_SPEED, SLOW] = [at(1), at(0.04)];
+const FULL_SPEED = at(1);
+const SLOW = at(0.04);
 const settings = [{ path: 'traffic', value: 'round' }];
 
 /** Advances the run, and yields what the page would get at each step. */

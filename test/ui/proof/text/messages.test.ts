@@ -24,10 +24,8 @@ describe.each(all)(
   'the messages that explain consistency violations, in the language %s',
   (_, catalogue) => {
     it('a sentence about the order of two payments by one client distinguishes them by amount or time', () => {
-      const [operation, otherOperation] = [
-        operationLabel('Asha', { amount: 300 }),
-        operationLabel('Asha', { amount: 400 }),
-      ];
+      const operation = operationLabel('Asha', { amount: 300 });
+      const otherOperation = operationLabel('Asha', { amount: 400 });
       const text = catalogue.must.after({ operation, otherOperation, reasons: ['x'] });
       expect(text).toMatch(/Asha.*₹300.*Asha.*₹400/);
       const at = { startedAt: 1_250_000 };

@@ -28,7 +28,9 @@ const pick = <T>(all: readonly T[], index: number): T => all[index % all.length]
 
 /** Each kind of fault that the page offers, with its repair. `a` and `b` choose its targets and its size. */
 function faultsOf({ hosts, fibres, cuts, sites }: Scenario, a: number, b: number) {
-  const [host, fibre, site] = [pick(hosts, a).id, pick(fibres, a).id, pick(sites, a).id];
+  const host = pick(hosts, a).id;
+  const fibre = pick(fibres, a).id;
+  const site = pick(sites, a).id;
   const others = hosts.map(({ id }) => id).filter((id) => id !== host);
   const both = (kinds: string, target: object) =>
     kinds.split(' ').map((kind) => ({ kind, ...target }));

@@ -337,7 +337,8 @@ export function judgeCaption(
     ...quorumClaims(truth),
     ...outcomeClaims(truth, counted),
   ];
-  const [untrue, named] = [[] as string[], new Set<string>()];
+  const untrue = [] as string[];
+  const named = new Set<string>();
   // The account of one anomaly is judged as a whole.
   const sentences = caption.flatMap((text) =>
     /Customer \d/.test(text) ? text : text.split(/[.:](?: |$)/),

@@ -102,8 +102,8 @@ test(
     const seed = fc.readConfigureGlobal().seed ?? 1;
     let recounted = 0;
     for (const drawn of await fc.sample(plays, { numRuns: CASES, seed })) {
-      const interventions = drawn.run.interventions.map((one, at) => ({
-        ...one,
+      const interventions = drawn.run.interventions.map((intervention, at) => ({
+        ...intervention,
         at: (at + 1) * 4 * SECOND,
       }));
       const run = { ...drawn.run, interventions };
@@ -147,7 +147,7 @@ test(
             : [...kinds].some((one) => ![kind, 'cut', 'skew', 'storm'].includes(one));
         const alone = blamed((kinds) => kinds.length > 0 && kinds.every((one) => one === kind));
         expect(alone, `${kind} in ${about}`).toBeLessThanOrEqual(
-          failures.filter((one) => !isOthers(one)).length,
+          failures.filter((failure) => !isOthers(failure)).length,
         );
       }
     }

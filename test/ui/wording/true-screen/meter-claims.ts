@@ -50,7 +50,8 @@ export function* meterErrors(state: State, simulation: Simulation) {
     ({ invokedAt, finishedAt }) =>
       invokedAt >= faultsChangedAt + SECOND && finishedAt > simulation.now - 5 * SECOND,
   );
-  const [recent, all] = [outcomesOf(latest), outcomesOf(ended)];
+  const recent = outcomesOf(latest);
+  const all = outcomesOf(ended);
   const hasUnanswered = recent.some((outcome) => outcome === 'refused' || outcome === 'timedOut');
 
   if (availability.verdict.grade === 'good' && hasUnanswered && live.now.down === 0)

@@ -51,7 +51,7 @@ const whoIn = (scenario, cell) =>
     ?.slice(1);
 
 const medianOf = (records) =>
-  records.map((one) => one.finishedAt - one.invokedAt).sort((a, b) => a - b)[
+  records.map((record) => record.finishedAt - record.invokedAt).sort((a, b) => a - b)[
     Math.ceil(records.length / 2) - 1
   ] ?? null;
 
@@ -80,7 +80,7 @@ function expectTrueCell({ read, write, cell, verdict, pressed }, until) {
     [true, cell.reads],
     [false, cell.payments],
   ]) {
-    const own = requests.filter((one) => one.isRead === isRead);
+    const own = requests.filter((request) => request.isRead === isRead);
     const able = network.hosts.filter((host) => network.canServe(host, isRead));
     if (cell.served) expect(cell.served[isRead ? 'readers' : 'payers']).toEqual(able);
     if (!isOnlyCuts) continue;
@@ -154,7 +154,8 @@ test('under the creek’s cut, no R and W answers everybody and is never wrong',
         return `${who.join('/')} ${verdict.label.replace(/^[1-9]\d* /, '')}`;
       }),
   );
-  const [lost, stale] = ['everybody/everybody lost', 'everybody/north stale'];
+  const lost = 'everybody/everybody lost';
+  const stale = 'everybody/north stale';
   const nobody = Array(5).fill('nobody/nobody nobody');
   expect(rows).toEqual([
     [lost, lost, stale, 'everybody/nobody refuses', 'everybody/nobody refuses'],

@@ -30,7 +30,8 @@ export function sidesCalled({ simulation: { scenario } }: Truth, sides: string[]
 
 export function sideClaims(truth: Truth): Claim[] {
   const { sides, need, arrived, settled } = truth;
-  const [read, write] = [need['read']!, need['write']!];
+  const read = need['read']!;
+  const write = need['write']!;
   const called = (name: string) => sidesCalled(truth, sides, name);
   const at = (side: string[], isRead: boolean) =>
     arrived.filter((one) => side.includes(one.host) && one.isRead === isRead);

@@ -17,7 +17,9 @@ export function startClaims(
 ): Claim[] {
   const asks = (who: string) =>
     told.interventions.some(
-      (one) => one.kind === 'invoke' && who.startsWith(`${personName(en, one.client)} (`),
+      (intervention) =>
+        intervention.kind === 'invoke' &&
+        who.startsWith(`${personName(en, intervention.client)} (`),
     );
   const customers = scenario.clients.filter(({ workload }) => workload);
   const phones = scenario.clients

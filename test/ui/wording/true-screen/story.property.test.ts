@@ -26,7 +26,8 @@ import {
 import { truthOf } from './truth.ts';
 
 const wording = { ...(await loadCatalogues('en')), words: en };
-const [SPACING, SETTLING] = [5 * SECOND, 3 * SECOND];
+const SPACING = 5 * SECOND;
+const SETTLING = 3 * SECOND;
 
 const withoutTraffic = (run: Run): Run => {
   const settings = run.settings.filter(({ path }) => path !== 'traffic');
@@ -63,9 +64,10 @@ const VARIANTS: Record<string, (run: Run) => Run> = {
 
 /** What is true of a run at a moment, under the mode that is then in force. */
 function truthAt(run: Run, at: Micros) {
-  const interventions = run.interventions.filter((one) => one.at <= at);
+  const interventions = run.interventions.filter((intervention) => intervention.at <= at);
   const simulation = simulated({ ...run, interventions }, at);
-  const mode = interventions.findLast((one) => one.kind === 'switch')?.mode ?? run.mode;
+  const mode =
+    interventions.findLast((intervention) => intervention.kind === 'switch')?.mode ?? run.mode;
   Object.defineProperty(simulation, 'run', { value: { ...simulation.run, mode } });
   const changedAt = interventions.findLast(({ kind }) => kind !== 'invoke')?.at ?? 0;
   return truthOf(simulation, changedAt + SETTLING);
@@ -80,7 +82,7 @@ function* falseSentences({ story, measured }: Telling) {
     if (stretch.skipped) {
       const { at } = stretch.skipped;
       const [, time, what] = /^Earlier, at ([\d.]+)\ss: (.*)/.exec(said.pop()!)!;
-      const done = end.run.interventions.filter((one) => one.at === at);
+      const done = end.run.interventions.filter((intervention) => intervention.at === at);
       const before = truthAt(end.run, at);
       if (Number(time) * SECOND !== at) yield `${time} s`;
       if (done.every((one) => one.kind in wording.text.events))
@@ -155,7 +157,10 @@ test.each(Object.entries(VARIANTS))(
   async (name, vary) => {
     const seed = (fc.readConfigureGlobal().seed ?? 1) + name.length;
     for (const drawn of await fc.sample(plays, { numRuns: CASES, seed })) {
-      const spaced = drawn.run.interventions.map((one, at) => ({ ...one, at: (at + 1) * SPACING }));
+      const spaced = drawn.run.interventions.map((intervention, at) => ({
+        ...intervention,
+        at: (at + 1) * SPACING,
+      }));
       const varied = vary({ ...drawn.run, interventions: spaced });
       const run = {
         ...varied,

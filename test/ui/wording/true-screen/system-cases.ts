@@ -80,7 +80,7 @@ function drawFault(dice: SeededRandom, scenario: Scenario): Fault {
     { kind: 'crash', host: dice.oneOf(focusOf(scenario).settings.hosts) },
     { kind: 'crash', host: dice.oneOf(hosts).id },
   ];
-  return dice.oneOf(faults.filter((one) => one.kind === 'crash' || one.fibres.length > 0));
+  return dice.oneOf(faults.filter((fault) => fault.kind === 'crash' || fault.fibres.length > 0));
 }
 
 const repairOf = (fault: Fault) =>

@@ -33,7 +33,8 @@ import { shownCaption, stateOf } from './system-screen.ts';
 import { truthOf } from './truth.ts';
 import type { Truth } from './truth.ts';
 
-const [SETTLING, WATCHING] = [3 * SECOND, 2.5 * SECOND];
+const SETTLING = 3 * SECOND;
+const WATCHING = 2.5 * SECOND;
 
 const isAnswered = ({ outcome }: OperationRecord) => outcome === 'ok' || outcome === 'declined';
 
@@ -193,7 +194,8 @@ test.each(BUILT_IN_SYSTEMS.map((system) => [system.scenario.name, system] as con
         oneIn(2),
       )) {
         const dice = new SeededRandom(seed, 100 * BUILT_IN_SYSTEMS.indexOf(system) + index);
-        const [source, withRow] = [dice.oneOf(strategies), dice.oneOf(strategies)];
+        const source = dice.oneOf(strategies);
+        const withRow = dice.oneOf(strategies);
         const actions = drawActions(dice, source);
         const readings = pickReadings(system.readings, readingsOfColumns(columns));
         // CI replays only the strategy that the faults were drawn for, and the one whose row is checked.

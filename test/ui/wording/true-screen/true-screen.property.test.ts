@@ -29,7 +29,8 @@ import { systemNames } from '../../../../src/ui/choices/controls.ts';
 import { en as compare } from '../../../../src/ui/compare/text/en.ts';
 import { CHARACTERS } from '../../../limits.ts';
 
-const [SETTLING, WATCHING] = [3 * SECOND, 5 * SECOND];
+const SETTLING = 3 * SECOND;
+const WATCHING = 5 * SECOND;
 
 function* captionErrors(state: State, truth: Truth) {
   const caption = runCaption(en, state);
@@ -59,8 +60,8 @@ function* mapErrors(state: State, truth: Truth) {
   for (const { hosts, replicaCountText } of sideLabels)
     if (!replicaCountText.startsWith(`${truth.upAmong(hosts).length} of ${truth.hosts.length}`))
       yield 'a side’s label miscounts its working replicas';
-  for (const { host, statusLight, refusalText } of signs.filter((one) =>
-    truth.up.includes(one.host),
+  for (const { host, statusLight, refusalText } of signs.filter((sign) =>
+    truth.up.includes(sign.host),
   )) {
     const own = truth.arrived.filter((one) => one.host === host);
     if (statusLight === 'running' && !truth.canServe(host, false))

@@ -13,15 +13,20 @@ const REPAIRED: Record<string, string> = {
 export function faultsAfter(interventions: readonly Intervention[]): Set<string> {
   const faults = new Set<string>();
   const set = (fault: string, isOn: boolean) => (isOn ? faults.add(fault) : faults.delete(fault));
-  for (const one of interventions) {
-    const [kind, isOn] = [REPAIRED[one.kind] ?? one.kind, !(one.kind in REPAIRED)];
-    if (one.kind === 'set') set(one.path.split('.').slice(1).toReversed().join(' '), one.value > 0);
-    else if (one.kind === 'skew') set(`skew ${one.host}`, one.offset !== 0);
-    else if ('fibres' in one) for (const fibre of one.fibres) set(`${kind} ${fibre}`, isOn);
-    else if ('pairs' in one) for (const pair of one.pairs) set(`${kind} ${pair.join(' ')}`, isOn);
-    else if ('host' in one && /crash|pause/.test(kind)) {
-      set(`${kind} ${one.host}`, isOn);
-      if (faults.has(`crash ${one.host}`)) faults.delete(`pause ${one.host}`);
+  for (const intervention of interventions) {
+    const kind = REPAIRED[intervention.kind] ?? intervention.kind;
+    const isOn = !(intervention.kind in REPAIRED);
+    if (intervention.kind === 'set')
+      set(intervention.path.split('.').slice(1).toReversed().join(' '), intervention.value > 0);
+    else if (intervention.kind === 'skew')
+      set(`skew ${intervention.host}`, intervention.offset !== 0);
+    else if ('fibres' in intervention)
+      for (const fibre of intervention.fibres) set(`${kind} ${fibre}`, isOn);
+    else if ('pairs' in intervention)
+      for (const pair of intervention.pairs) set(`${kind} ${pair.join(' ')}`, isOn);
+    else if ('host' in intervention && /crash|pause/.test(kind)) {
+      set(`${kind} ${intervention.host}`, isOn);
+      if (faults.has(`crash ${intervention.host}`)) faults.delete(`pause ${intervention.host}`);
     }
   }
   return faults;
@@ -128,5 +133,7 @@ export function truthOf(
 export type Truth = ReturnType<typeof truthOf>;
 export type SentRequest = Truth['requests'][number];
 
-export const all = (requests: readonly SentRequest[]) => requests.every((one) => one.isAnswered);
-export const none = (requests: readonly SentRequest[]) => !requests.some((one) => one.isAnswered);
+export const all = (requests: readonly SentRequest[]) =>
+  requests.every((request) => request.isAnswered);
+export const none = (requests: readonly SentRequest[]) =>
+  !requests.some((request) => request.isAnswered);

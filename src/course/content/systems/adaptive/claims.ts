@@ -8,7 +8,8 @@ import { CLOSING, FROM_DELHI, LONG_CABLES, PEAK, REGULARS, SHOPPERS, policy } fr
 
 /** Faults start at this time: after a second of normal traffic, and between two evaluations of the adaptive policy. */
 const FAULT = ms(1500);
-const [ONE_WAY_ENDS, HALF_MINUTE] = [ms(10_000), ms(30_000)];
+const ONE_WAY_ENDS = ms(10_000);
+const HALF_MINUTE = ms(30_000);
 
 const answered = { measure: 'availability', unit: 'share' } as const;
 const stale = { measure: 'staleReads', unit: 'count' } as const;
@@ -55,7 +56,8 @@ const workload = (id: string, field: string, value: number): Setting => ({
 });
 const othersStart = (at: number) =>
   SHOPPERS.slice(REGULARS).map(({ id }) => workload(id, 'start', at));
-const [ALL_AT_ONCE, ONLY_REGULARS] = [othersStart(0), othersStart(CLOSING)];
+const ALL_AT_ONCE = othersStart(0);
+const ONLY_REGULARS = othersStart(CLOSING);
 
 /** Settings in which Mumbai's clients only write, at level ONE, and all others only read, at QUORUM. */
 const MIXED_LEVELS = [

@@ -3,7 +3,8 @@ import { ideallyZero } from '../../../../engine/systems/controls.ts';
 import type { Controls } from '../../../../engine/systems/controls.ts';
 import { adaptive, policy } from './scenario.ts';
 
-const [NO_HOLD, EVERY_FIVE] = [[policy('hold', 0)], [policy('every', ms(5000))]];
+const NO_HOLD = [policy('hold', 0)];
+const EVERY_FIVE = [policy('every', ms(5000))];
 
 export const CONTROLS: Controls = {
   choices: Object.keys(adaptive.strategies!),

@@ -5,9 +5,11 @@ import type { ClientSettings, Scenario, Setting } from '../../../../engine/scena
 
 /** Length of each of the three load phases, which have 52, 80 and 120 clients. The load then returns to 52. */
 const BUSY = ms(12_000);
-export const [PEAK, CLOSING] = [2 * BUSY, 3 * BUSY];
+export const PEAK = 2 * BUSY;
+export const CLOSING = 3 * BUSY;
 export const REGULARS = 52;
-const [WHEN_BUSY, AT_PEAK] = [80, 120];
+const WHEN_BUSY = 80;
+const AT_PEAK = 120;
 
 const PRICES = ['price', ...Array.from({ length: 19 }, (_, index) => `price-${index + 2}`)];
 

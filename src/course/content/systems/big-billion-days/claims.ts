@@ -42,11 +42,9 @@ const on = (strategy: string, variant: string | null, until: number) => {
 
 /** An upper bound above any run's request count, for ranges that mean "at least". */
 const ANY = 20_000;
-const [story, handsOff, roomFirst] = [
-  on('story', null, 181),
-  on('hands-off', null, 181),
-  on('room-first', null, 181),
-];
+const story = on('story', null, 181);
+const handsOff = on('hands-off', null, 181);
+const roomFirst = on('room-first', null, 181);
 
 export const CLAIMS = [
   handsOff('paid-in-3-hours', [1000, 5000]),

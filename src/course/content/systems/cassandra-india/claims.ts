@@ -48,7 +48,10 @@ export const READINGS = {
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
 /** The cities that can serve requests. The arrays below have one such list for each partition in `PARTITIONS`. */
-const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
+const BOTH = ['mumbai', 'delhi'];
+const MUMBAI = ['mumbai'];
+const DELHI = ['delhi'];
+const NEITHER: string[] = [];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];
 const ANSWERED: Readonly<Record<string, readonly (readonly string[])[]>> = {

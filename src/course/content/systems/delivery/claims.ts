@@ -61,8 +61,12 @@ export const READINGS = {
 
 const under = (strategy: string, variant = 'partition') =>
   claimsOn<typeof READINGS>({ variant, strategy });
-const [clock, logical, sequence] = [under('clock'), under('logical'), under('sequence')];
-const [majority, skew, rain] = [under('majority'), under('clock', 'skew'), under('clock', 'rain')];
+const clock = under('clock');
+const logical = under('logical');
+const sequence = under('sequence');
+const majority = under('majority');
+const skew = under('clock', 'skew');
+const rain = under('clock', 'rain');
 const atHeal = { at: HEAL.at };
 const soonAfter = { at: ms(80_000) };
 

@@ -5,7 +5,8 @@ import { claimsOn } from '../../../../engine/systems/system.ts';
 import type { Variant } from '../../../../engine/systems/system.ts';
 import { EDGE_OFF, LIKES, REGION_OFF, SLOW_CLOCK, WALLET, pays } from './scenario.ts';
 
-const [CUT, HEAL] = [ms(20_000), ms(60_000)];
+const CUT = ms(20_000);
+const HEAL = ms(60_000);
 const COUNTED = HEAL + ms(2000);
 
 const cutOf = ({ fibres }: NamedCut): Variant => ({
@@ -116,7 +117,8 @@ const on = (variant: string, strategy = 'home', at = COUNTED) => {
   return (reading: keyof typeof READINGS, range: number | readonly [number, number], more = {}) =>
     claim(`${variant}-${strategy}-${reading}`, reading, range, { at, ...more });
 };
-const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
+const edgeOff = on('edge-off');
+const regionOff = on('region-off');
 const slow = on('slow-clock', 'home', ms(35_000));
 
 /**

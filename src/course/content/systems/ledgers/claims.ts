@@ -96,7 +96,9 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 
 const on = (strategy: string, variant = 'delhi-off') =>
   claimsOn<typeof READINGS>({ variant, strategy });
-const [bank, votes, chain] = [on('bank'), on('votes'), on('chain')];
+const bank = on('bank');
+const votes = on('votes');
+const chain = on('chain');
 const BEFORE_REPAIR = { at: REPAIRED_AT };
 const AFTER_PAYMENTS = { at: ms(40_000) };
 

@@ -5,7 +5,8 @@ import type { ClientSettings, Scenario, Setting } from '../../../../engine/scena
 import type { Untimed } from '../../../../engine/simulation/repair-all.ts';
 
 const racksIn = (city: string) => [1, 2, 3].map((rack) => `${city}-${rack}`);
-const [DELHI, BENGALURU] = [racksIn('delhi'), racksIn('bengaluru')];
+const DELHI = racksIn('delhi');
+const BENGALURU = racksIn('bengaluru');
 const SOUTH = ['mumbai-1', ...BENGALURU];
 const HOSTS = ['mumbai-1', ...DELHI, ...BENGALURU];
 const cityOf = (host: string) => host.slice(0, -2);
@@ -58,7 +59,8 @@ export const pays = (who: string, amount: number): Action => ({
 
 export const DELHI_OFF = ['mumbai-delhi', 'delhi-bengaluru'];
 export const ONE_RACK = ['delhi-1-link'];
-export const [CUT_AT, REPAIRED_AT] = [ms(10_000), ms(70_000)];
+export const CUT_AT = ms(10_000);
+export const REPAIRED_AT = ms(70_000);
 
 /** Blocks messages between Delhi and Bengaluru; both can still reach Mumbai. */
 export const ONLY_THROUGH_MUMBAI: Action = {

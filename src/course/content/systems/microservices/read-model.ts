@@ -12,7 +12,8 @@ export const LOOKS = DINERS.length;
 
 /** One order every 0.1 s. Each diner looks at the list 0.5 s later. */
 const ORDER_AND_LOOK = DINERS.flatMap((client, i): Intervention[] => {
-  const [at, key] = [FIRST_ORDER + i * ms(100), keyOf(client)];
+  const at = FIRST_ORDER + i * ms(100);
+  const key = keyOf(client);
   return [
     {
       kind: 'invoke',

@@ -173,7 +173,7 @@ export const migration: Scenario = {
   ],
   cuts: [{ id: 'new-unheard', fibres: LINK, groups: [] }],
   timeline: Object.entries(PLANS)
-    .flatMap(([name, steps]) => steps.map((one) => ({ ...one, off: name !== DEFAULT_PLAN })))
+    .flatMap(([name, steps]) => steps.map((step) => ({ ...step, off: name !== DEFAULT_PLAN })))
     .toSorted((a, b) => a.at - b.at),
   invariants: [
     ...DEFAULT_INVARIANTS,

@@ -31,7 +31,9 @@ const delay = (fibre: string, min: Micros, max = min): Setting[] =>
 /** Assumed access latency of a 4G phone. */
 const PHONE = { kind: 'uniform', min: ms(18), max: ms(22) } as const;
 /** Two clients that send requests only on the user's command. They share `WALLET` with the background traffic. */
-const PHONES = india.clients.slice(0, 2).map((one) => ({ ...one, key: WALLET, access: PHONE }));
+const PHONES = india.clients
+  .slice(0, 2)
+  .map((client) => ({ ...client, key: WALLET, access: PHONE }));
 const access = (min: Micros, max = min): Setting[] =>
   ['crowd', ...PHONES.map(({ id }) => `clients.${id}`)].flatMap((who) =>
     between(`${who}.access`, min, max),

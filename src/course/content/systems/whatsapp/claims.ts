@@ -5,7 +5,8 @@ import { claimsOn } from '../../../../engine/systems/system.ts';
 import type { Claim, Range, Variant } from '../../../../engine/systems/system.ts';
 import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
 
-const [CUT, HEAL] = [ms(30_000), ms(90_000)];
+const CUT = ms(30_000);
+const HEAL = ms(90_000);
 
 const postsEndAt = (value: number) => ({ path: 'clients.author-*.workload.end', value });
 
@@ -101,7 +102,8 @@ const on = (variant: string, strategy: string, at?: Claim['at']) => {
       ...(mean && { mean }),
     });
 };
-const [eventual, session] = [on('calm', 'eventual'), on('calm', 'session')];
+const eventual = on('calm', 'eventual');
+const session = on('calm', 'session');
 const half = on('half-batch', 'eventual');
 const mumbaiOff = on('mumbai-off', 'session', HEAL);
 const routesStay = on('routes-stay', 'session');

@@ -118,7 +118,9 @@ const peopleOf = (home: string, index: number): ClientSettings[] => {
 
 const cutOff = (id: string, name: string, hosts: string[]): NamedCut => ({
   id,
-  fibres: FIBRES.filter(({ a, b }) => hosts.includes(a) !== hosts.includes(b)).map((one) => one.id),
+  fibres: FIBRES.filter(({ a, b }) => hosts.includes(a) !== hosts.includes(b)).map(
+    (fibre) => fibre.id,
+  ),
   groups: [
     { name, hosts },
     { name: 'all-others', hosts: REGIONS.filter((host) => !hosts.includes(host)) },

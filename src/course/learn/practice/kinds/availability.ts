@@ -39,7 +39,8 @@ export const majority: Draw = (random) => {
 
 export const quorum: Draw = (random) => {
   const { first: reader, second: payer, initial, firstAmount } = drawWallet(random);
-  const [canRead, canPay] = [random.chance(50), random.chance(50)];
+  const canRead = random.chance(50);
+  const canPay = random.chance(50);
   const settingsFor = (one: Layout) =>
     QUORUMS.filter(
       ({ read, write }) =>

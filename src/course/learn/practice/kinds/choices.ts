@@ -8,14 +8,15 @@ import { AP, CP, QUORUMS, confirmed, drawWallet, pays, reads } from './parts.ts'
 export const survive: Draw = (random) => {
   const { first: payer, second: reader, initial, firstAmount } = drawWallet(random);
   const layout = drawLayout(random, (one) => isSplit(one) && sizeOf(one, payer) >= MAJORITY);
-  const [size, rest] = [sizeOf(layout, payer), sizeOf(layout, reader)];
+  const size = sizeOf(layout, payer);
+  const rest = sizeOf(layout, reader);
   const acts = [pays(payer, firstAmount), reads(reader)];
-  const payable = QUORUMS.filter((one) => Math.max(one.read, one.write) <= size);
+  const payable = QUORUMS.filter((quorum) => Math.max(quorum.read, quorum.write) <= size);
   // One of each. The safe one also has R + W > N, so that the lesson's rule picks it too.
   const settings = [
     payable.filter((one) => one.read > rest && one.read + one.write > HOSTS.length),
     payable.filter((one) => one.read <= rest),
-    QUORUMS.filter((one) => !payable.includes(one)),
+    QUORUMS.filter((quorum) => !payable.includes(quorum)),
   ].map((group) => random.oneOf(group));
   return {
     chooses: 'quorums',
@@ -32,7 +33,7 @@ export const survive: Draw = (random) => {
     whyRight: ({ text, nameOf }) =>
       text.survive.whyRight({ payer: nameOf(payer), reader: nameOf(reader) }),
     why: ({ text, nameOf }, readings, scene) => {
-      const { read, write } = settings.find((one) => one === scene.setting)!;
+      const { read, write } = settings.find((setting) => setting === scene.setting)!;
       const outcome = readings['stale'] ? 'stale' : 'safe';
       return [
         text.survive[readings[`${payer}.outcome`] === 'ok' ? outcome : 'refused']({

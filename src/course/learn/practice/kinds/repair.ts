@@ -131,11 +131,9 @@ export const clock: Draw = (random) => {
 
 export const merge: Draw = (random) => {
   const { first, second, firstAmount, secondAmount } = drawWallet(random);
-  const [initial, firstLikes, secondLikes] = [
-    10 * random.between(2, 8),
-    firstAmount / 100 + 1,
-    secondAmount / 100 + 1,
-  ];
+  const initial = 10 * random.between(2, 8);
+  const firstLikes = firstAmount / 100 + 1;
+  const secondLikes = secondAmount / 100 + 1;
   const join = random.oneOf(['merge', 'last-writer'] as const);
   const scene: Scene = {
     setting: AP,

@@ -14,8 +14,8 @@ function World(props: Props & { readonly world: Props['rows'][number] }) {
   const { textContext, leader, follower, silentCount, rows } = props;
   const { fault, faultAt, heartbeats, timeoutAt } = props.world;
   const text = textContext.text.figures.silence;
-  const from = Math.min(...rows.map((one) => one.heartbeats[0]?.sentAt ?? one.faultAt));
-  const until = Math.max(...rows.map((one) => one.timeoutAt));
+  const from = Math.min(...rows.map((row) => row.heartbeats[0]?.sentAt ?? row.faultAt));
+  const until = Math.max(...rows.map((row) => row.timeoutAt));
   const share = (time: number): number => (100 * (time - from)) / (until - from);
   const y = (time: number): string => `${share(time).toFixed(1)}%`;
   const lastHeard = heartbeats.findLast(({ heardAt }) => heardAt !== null);
@@ -102,7 +102,7 @@ export function Silence(props: Props) {
       ))}
       <p className="silence-summary">
         {isAlike && <b>{text.alike(named(follower))} </b>}
-        {rows.every((one) => one.newLeader === newLeader) && (
+        {rows.every((row) => row.newLeader === newLeader) && (
           <span>
             {text.reaches({ count: total - silentCount, total })}{' '}
             {newLeader ? text.elected(named(newLeader)) : text.nobodyElected}

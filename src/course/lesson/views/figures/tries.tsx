@@ -39,7 +39,7 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
     <li>
       <span className="tries-sent">
         <b>{(run.isRetried ? text.attempt : text.tap)({ number: index + 1 })}</b>{' '}
-        {run.isRetried && <Id {...{ textContext, id, run }} />}
+        {run.isRetried && <Id textContext={textContext} id={id} run={run} />}
       </span>
       <span className="tries-way">
         <small>{text.pay({ amount: rupees(amount) })} </small>
@@ -50,7 +50,7 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
           <span>
             <small>{text.idsSeen}</small> {idsSeen.length === 0 && <small>{text.noIds} </small>}
             {idsSeen.map((one) => (
-              <Id key={one} id={one} {...{ textContext, run }} />
+              <Id key={one} id={one} textContext={textContext} run={run} />
             ))}
           </span>
         )}
@@ -117,7 +117,7 @@ export function Tries({ textContext, rows, runs }: DrawingProps<'tries'>) {
       </p>
       <ol>
         {run.tries.map((_, index) => (
-          <Try key={index} {...{ textContext, run, index }} />
+          <Try key={index} textContext={textContext} run={run} index={index} />
         ))}
       </ol>
       <div>

@@ -55,7 +55,8 @@ export async function withAnswers(text: LearnMessages, language: Language): Prom
   }
 
   function sceneWordsOf(answer: Answer): Words {
-    const [id, scene] = [answer.scene as SceneId, sceneNamed(answer)];
+    const id = answer.scene as SceneId;
+    const scene = sceneNamed(answer);
     const name = (SAFEGUARD_NAMES as Words)[id];
     const switched = name ? [scenes.with({ name }), scenes.without({ name })] : [scenes.oneRun];
     return {

@@ -26,7 +26,7 @@ export function levelsOf(seen: ObservedRun): LevelsCell[][] {
     const replay = restarted(seen, { settings });
     replay.runUntil(simulation.now);
     const paid = replay.manualOperations
-      .filter((one) => paidBy(one) && one.outcome === 'ok')
+      .filter((operation) => paidBy(operation) && operation.outcome === 'ok')
       .map(({ client }) => replay.scenario.clients[client]!.id);
     return { paid: [...new Set(paid)], isLinearizable: replay.measures().violations.length === 0 };
   };

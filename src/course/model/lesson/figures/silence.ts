@@ -97,7 +97,7 @@ export function silenceOf(seen: ObservedRun): Silence | null {
       run.canvassing.find(({ from }) => from === receiver)?.sentAt ?? simulation.now;
     const heartbeats = run.flights
       .filter(({ from, to }) => from === sender && to === receiver)
-      .filter((one) => one.kind === 'append-entries' && one.sentAt < timeoutAt)
+      .filter((flight) => flight.kind === 'append-entries' && flight.sentAt < timeoutAt)
       .map(({ sentAt, status, dueAt }) => ({
         sentAt,
         heardAt: status === 'delivered' ? dueAt : null,
@@ -115,7 +115,7 @@ export function silenceOf(seen: ObservedRun): Silence | null {
   if (world.heartbeats.every(({ heardAt }) => heardAt === null)) return null;
   const faults = otherFault(seen, world, silent);
   if (!faults[0]) return null;
-  const others = [...interventions.filter((one) => !isFault(one)), ...faults];
+  const others = [...interventions.filter((intervention) => !isFault(intervention)), ...faults];
   const twin = worldOf(record(seen, others, faults[0].at), faults[0]);
   return {
     leader,

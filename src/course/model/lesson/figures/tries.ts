@@ -31,7 +31,7 @@ export function triesOf(seen: ObservedRun): TriesRun | null {
   if (!first) return null;
   const own = seen.history.filter((one) => one.client === first.client && paidBy(one));
   const tries: PaymentTry[] = [];
-  const latest = (id?: OperationId) => tries.findLast((one) => one.id === id);
+  const latest = (id?: OperationId) => tries.findLast((attempt) => attempt.id === id);
   const leads = (slot: number): boolean => simulation.facts(slot)?.role === 'leader';
   const observer: RunObserver = {
     sent({ from, serves: id }) {

@@ -21,10 +21,17 @@ const OP = {
   shiftRight: 0x76,
   prefix: 0xfc,
 };
-const [MEMORY_COPY, MEMORY_FILL, LAST_TRUNCATION] = [10, 11, 7];
-const [I32, MUTABLE, NO_RESULT, GLOBAL_EXPORT] = [0x7f, 1, 0x40, 3];
+const MEMORY_COPY = 10;
+const MEMORY_FILL = 11;
+const LAST_TRUNCATION = 7;
+const I32 = 0x7f;
+const MUTABLE = 1;
+const NO_RESULT = 0x40;
+const GLOBAL_EXPORT = 3;
 /** The module's only global is its stack pointer. The other two are added. */
-const [STACK_POINTER, FUEL, BYTE_COUNT] = [0, 1, 2];
+const STACK_POINTER = 0;
+const FUEL = 1;
+const BYTE_COUNT = 2;
 const PREAMBLE_BYTES = 8;
 /** For the module's start function. This value is encoded alike, signed or not. */
 const START_FUEL = 2 ** 24;

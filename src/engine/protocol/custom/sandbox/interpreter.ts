@@ -58,7 +58,8 @@ export async function startInterpreter() {
       const words = new Int32Array(memory.buffer);
       let used = words.length;
       while (words[used - 1] === 0) used--;
-      const [saved, stackPointer] = [words.slice(0, used), meters.stackPointer.value];
+      const saved = words.slice(0, used);
+      const stackPointer = meters.stackPointer.value;
       return () => {
         words.fill(0, used).set(saved);
         meters.stackPointer.value = stackPointer;

@@ -53,14 +53,14 @@ function hidesState(maker: AnyNode): boolean {
   const changedIn = (inner: AnyNode) => nodesIn(inner).flatMap((one) => assignedIn(one) ?? []);
   if (maker.type === 'ClassDeclaration' || maker.type === 'ClassExpression')
     return nodes
-      .filter((one) => one.type === 'MethodDefinition' && one.kind !== 'constructor')
+      .filter((node) => node.type === 'MethodDefinition' && node.kind !== 'constructor')
       .flatMap(changedIn)
       .some((one) => one.type === 'MemberExpression' && one.property.type === 'PrivateIdentifier');
   if (!('params' in maker)) return false;
   const { body, params } = maker;
   const statements = body.type === 'BlockStatement' ? body.body : [];
-  const variables = statements.flatMap((one) =>
-    one.type === 'VariableDeclaration' ? one.declarations.map(({ id }) => id) : [],
+  const variables = statements.flatMap((statement) =>
+    statement.type === 'VariableDeclaration' ? statement.declarations.map(({ id }) => id) : [],
   );
   const captured = new Set([...params, ...variables].flatMap((one) => nameOf(one) ?? []));
   const results =
@@ -78,20 +78,22 @@ function hidesState(maker: AnyNode): boolean {
 function ownVersions(program: Program): ProtocolWarning[] {
   const nodes = nodesIn(program);
   const stored = new Set<AnyNode>(
-    nodes.flatMap((one) =>
-      one.type === 'CallExpression' &&
-      one.callee.type === 'MemberExpression' &&
-      ['put', 'reply'].includes(nameOf(one.callee.property) ?? '')
-        ? one.arguments
+    nodes.flatMap((node) =>
+      node.type === 'CallExpression' &&
+      node.callee.type === 'MemberExpression' &&
+      ['put', 'reply'].includes(nameOf(node.callee.property) ?? '')
+        ? node.arguments
         : [],
     ),
   );
-  return nodes.flatMap((one) => {
-    if (one.type !== 'ObjectExpression') return [];
-    const keys = one.properties.map((each) => ('key' in each ? nameOf(each.key) : '...'));
+  return nodes.flatMap((node) => {
+    if (node.type !== 'ObjectExpression') return [];
+    const keys = node.properties.map((property) =>
+      'key' in property ? nameOf(property.key) : '...',
+    );
     const isVersion =
-      keys.includes('...') && keys.includes('value') && (keys.includes('time') || stored.has(one));
-    return isVersion ? { kind: 'own-version' as const, detail: '', line: lineOf(one) } : [];
+      keys.includes('...') && keys.includes('value') && (keys.includes('time') || stored.has(node));
+    return isVersion ? { kind: 'own-version' as const, detail: '', line: lineOf(node) } : [];
   });
 }
 

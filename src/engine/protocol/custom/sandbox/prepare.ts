@@ -82,7 +82,9 @@ function namesIn(pattern: Pattern | null): string[] {
   if (pattern?.type === 'RestElement') return namesIn(pattern.argument);
   if (pattern?.type === 'AssignmentPattern') return namesIn(pattern.left);
   if (pattern?.type !== 'ObjectPattern') return [];
-  return pattern.properties.flatMap((each) => namesIn('value' in each ? each.value : each));
+  return pattern.properties.flatMap((property) =>
+    namesIn('value' in property ? property.value : property),
+  );
 }
 
 /**
@@ -100,7 +102,7 @@ function withoutExports(program: Program, text: string) {
     const { start, end, declaration, specifiers } = statement;
     const names = specifiers.map(({ local }) => (local as Identifier).name);
     // Without modules, a second name for a function would mean nothing.
-    if (specifiers.some((one, at) => (one.exported as Identifier).name !== names[at]))
+    if (specifiers.some((specifier, at) => (specifier.exported as Identifier).name !== names[at]))
       return [statement];
     blank(start, declaration?.start ?? end);
     if (declaration?.type === 'VariableDeclaration')

@@ -30,7 +30,9 @@ const STEPS_PER_POLL = 10_000;
 const STEPS_PER_CALL = 100;
 const PROGRAMS_MAX = 8;
 /** Flags for `guest.js`. */
-const [HAS_COLLECTIONS, CALL_BY_CALL, WITH_STACKS] = [1, 2, 4];
+const HAS_COLLECTIONS = 1;
+const CALL_BY_CALL = 2;
+const WITH_STACKS = 4;
 
 interface Program extends PreparedSource {
   declare?: QuickJSHandle;
@@ -183,7 +185,8 @@ class QuickJsSandbox implements Sandbox {
     if (lines.length % 2 === 0 || lines.at(-1) !== '') throw new ProtocolError(MEMORY);
     let result: string | undefined;
     for (let at = 0; at + 1 < lines.length; at += 2) {
-      const [method, json] = [lines[at]!, lines[at + 1]!];
+      const method = lines[at]!;
+      const json = lines[at + 1]!;
       if (method === 'stack') {
         this.stackLines = linesOnStack(json);
         continue;

@@ -71,7 +71,8 @@ function spanText({ metricsText, columns }: SharedChartState, column: number): s
 }
 
 function faultsIn({ metricsText, columns, bands }: SharedChartState, column: number): string {
-  const [from, to] = [column * columns.columnDuration, (column + 1) * columns.columnDuration];
+  const from = column * columns.columnDuration;
+  const to = (column + 1) * columns.columnDuration;
   const kinds = bands.filter((band) => band.from < to && band.to > from).map(({ kind }) => kind);
   const names = [...new Set(kinds)].map((kind) => metricsText.charts.bands[kind]);
   return names.length === 0 ? metricsText.charts.whole : metricsText.list({ items: names });
@@ -242,7 +243,8 @@ function violationLayoutOf(
   plot: Plot,
 ): ViolationLayout {
   const at = [...new Set(violations.map((time) => Math.round(plot.xOfTime(time) / 6) * 6))];
-  const [first, last] = [at[0] ?? 0, at.at(-1) ?? 0];
+  const first = at[0] ?? 0;
+  const last = at.at(-1) ?? 0;
   const labelWidth = widthOf(metricsText.charts.contradiction) + 12;
   if (last + labelWidth < plot.width) {
     return { at, label: { x: last + 9, anchor: 'start' }, laneCount: at.length === 0 ? 0 : 1 };

@@ -252,7 +252,8 @@ class PayloadDescriber {
       entry.kind === 'command' ? this.operationName(entry.request.id) : text.entries[entry.kind],
     );
     const operationNames = list([...new Set(names)], this.textContext.words.and);
-    const [firstIndex, lastIndex] = [prevLogIndex + 1, prevLogIndex + entries.length];
+    const firstIndex = prevLogIndex + 1;
+    const lastIndex = prevLogIndex + entries.length;
     return text.append({ ...this.endpoints, operationNames, firstIndex, lastIndex, term });
   }
 

@@ -37,7 +37,8 @@ export function Save({
   useEffect(() => () => runner.stop(), [runner]);
   const write = (format: (typeof FORMATS)[number]) => (): void => {
     const { scenario, run, playhead } = app.store.getState();
-    const [from, until] = [diagram.from, format === 'log' ? diagram.until : Math.floor(playhead)];
+    const from = diagram.from;
+    const until = format === 'log' ? diagram.until : Math.floor(playhead);
     const name = `${scenario.name}-seed-${run.seed}.trace.${format}`;
     setFailed(false);
     setWriting(true);

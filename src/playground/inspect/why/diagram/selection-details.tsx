@@ -36,7 +36,7 @@ function leadText(context: DiagramTextContext, details: PartDetails): string {
 /** Why the last request that failed did so, which its arrows may not tell. */
 function useReason({ words, scenario }: DiagramTextContext, { requests }: Diagram) {
   const proofText = useLazy(loadProof);
-  const record = requests.findLast((one) => one.record.why !== undefined)?.record;
+  const record = requests.findLast((request) => request.record.why !== undefined)?.record;
   if (!proofText || !record) return null;
   const name = personName(words, scenario.clients[record.client]!.id);
   const reason = whyText(words, proofText, record, askedHost(scenario, record));

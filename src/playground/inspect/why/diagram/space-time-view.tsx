@@ -64,7 +64,7 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
   const [isLarge, setLarge] = useState(false);
   const [selected, select] = useState<DiagramPart | null>(null);
   const about = subject === 'chosen' ? ids : subject === 'election' && subject;
-  const shows = options.filter((one) => one !== 'table');
+  const shows = options.filter((option) => option !== 'table');
   const snapshot = useDiagram({ shows, ...(about && { about }), ...(selected && { selected }) });
   const isTrue = options.includes('times');
   const context = useDiagramWords(isTrue);
@@ -94,11 +94,13 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
       {diagram.requests.length + diagram.messages.length === 0 ? (
         <p className="second">{context.text.empty}</p>
       ) : options.includes('table') ? (
-        <Table {...{ context, diagram, textContext }} {...selection} />
+        <Table context={context} diagram={diagram} textContext={textContext} {...selection} />
       ) : (
         <div className="st-picture">
           <SpaceTimeDiagram
-            {...{ context, runs, zoom }}
+            context={context}
+            runs={runs}
+            zoom={zoom}
             {...selection}
             span={isTrue ? Math.max(1, diagram.until - diagram.from) : undefined}
           />
@@ -118,7 +120,7 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
             />
           </label>
         )}
-        <Zoom {...{ textContext, zoom }} onZoom={setZoom} />
+        <Zoom textContext={textContext} zoom={zoom} onZoom={setZoom} />
         <ToggleButton
           className="only-wide"
           aria-pressed={isLarge}
@@ -126,14 +128,19 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
         >
           {text.wide}
         </ToggleButton>
-        {OPTIONS.filter((one) => one !== 'logs' || hasElections).map((one) => (
-          <ToggleButton key={one} aria-pressed={options.includes(one)} onClick={() => toggle(one)}>
-            {text.options[one]}
+        {OPTIONS.filter((option) => option !== 'logs' || hasElections).map((option) => (
+          <ToggleButton
+            key={option}
+            aria-pressed={options.includes(option)}
+            onClick={() => toggle(option)}
+          >
+            {text.options[option]}
           </ToggleButton>
         ))}
       </div>
       <SelectionDetails
-        {...{ textContext, diagram }}
+        textContext={textContext}
+        diagram={diagram}
         details={details ?? null}
         onSelect={select}
         onOnly={(id) => openPanel('space-time', [id])}

@@ -109,10 +109,8 @@ function linesOf(
 
 function Latest({ text: strings }: { readonly text: ProofMessages }) {
   const words = useMessages();
-  const [scenario, operations] = [
-    useApp((state) => state.scenario),
-    useApp((state) => state.summary.operations),
-  ];
+  const scenario = useApp((state) => state.scenario);
+  const operations = useApp((state) => state.summary.operations);
   const lines = useMemo(
     () =>
       linesOf(

@@ -94,7 +94,7 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
   const operations = places.map((place) => all[place]!);
   const cycle = reindexCycle(places, contradiction);
   const named = [violation.blame, ...violation.versions.slice(violation.kind === 'fork' ? 0 : 1)];
-  const isPictured = named.every((id) => operations.some((one) => one.id === id));
+  const isPictured = named.every((id) => operations.some((operation) => operation.id === id));
   const shown: FoundViolation =
     isPictured || violation.wrongValue
       ? violation
@@ -165,7 +165,8 @@ function mustText(
   { after, before }: OrderCycle,
 ): NonNullable<RunProof['orderSentences']> {
   const name = operationLabeler(evidence, operations);
-  const [a, b] = [operations[0]!, operations[1]!];
+  const a = operations[0]!;
+  const b = operations[1]!;
   // With just two operations by different clients, each can be labelled by its client's name alone.
   const involved = new Set(
     [...after, ...before].flatMap(({ from, to, reader = from }) => [from, to, reader]),
@@ -190,8 +191,10 @@ function reason(
   operations: readonly OperationRecord[],
   { from, to, why, reader }: JudgedEdge,
 ): string {
-  const [x, y] = [operations[from]!, operations[to]!];
-  const [earlier, later] = [name(x), name(y)];
+  const x = operations[from]!;
+  const y = operations[to]!;
+  const earlier = name(x);
+  const later = name(y);
   switch (why) {
     case 'real-time':
     case 'session':

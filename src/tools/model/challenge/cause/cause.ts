@@ -83,7 +83,8 @@ function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseSt
   let retraction: Retraction | null = null;
   let suspect: CauseStep | undefined;
   for (const step of steps.slice(0, last)) {
-    const [before, after] = [all[step.replica], summaries[step.id]!];
+    const before = all[step.replica];
+    const after = summaries[step.id]!;
     all[step.replica] = after;
     for (const id of step.answered) confirmed.add(id);
     if (!before) continue;
@@ -100,7 +101,8 @@ function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseSt
 function hazardsIn({ steps, summaries }: StepRecorder): number[] {
   const all: ReplicaSummary[] = [];
   return steps.flatMap(({ id, replica }) => {
-    const [before, after] = [all[replica], summaries[id]!];
+    const before = all[replica];
+    const after = summaries[id]!;
     all[replica] = after;
     if (!before) return [];
     const holders = all.filter(({ log }) => commonLength(log, after.log) >= after.commitIndex);
@@ -114,7 +116,8 @@ function hazardsIn({ steps, summaries }: StepRecorder): number[] {
 function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
   const latest: ReplicaSummary[] = [];
   return steps.map(({ id, replica, trigger, changes }) => {
-    const [before, after] = [latest[replica], summaries[id]!];
+    const before = latest[replica];
+    const after = summaries[id]!;
     latest[replica] = after;
     if (!before) return undefined;
     if (trigger.kind === 'restart') return DISTANCE.restart;
@@ -150,7 +153,7 @@ export function explain(run: Run, until: number, failure: Failure | null): Expla
     const { trigger, replica } = steps[id]!;
     if (trigger.kind === 'message') reach(trigger.message.sentBy, distance + DISTANCE.message);
     const earlier = steps.findLast(
-      (one) => one.id < id && one.replica === replica && weights[one.id] !== undefined,
+      (step) => step.id < id && step.replica === replica && weights[step.id] !== undefined,
     );
     if (earlier) reach(earlier.id, distance + weights[earlier.id]!);
   }

@@ -43,7 +43,8 @@ const changedNames = (before: Fields, after: Fields): string[] =>
 
 /** Empty if the value is better shown as a whole. */
 function changedMembers(field: string, before: string, after: string): StateChange[] {
-  const [old, current] = [fieldsWithin(field, before), fieldsWithin(field, after)];
+  const old = fieldsWithin(field, before);
+  const current = fieldsWithin(field, after);
   const isReplaced = ![...old.keys()].some((name) => current.has(name));
   // The limit on a name also bounds the recursion.
   if (isReplaced || changedNames(old, current).some(({ length }) => length > VALUE_MAX)) return [];
@@ -81,7 +82,8 @@ function outline(json: string | undefined): string | undefined {
 /** A long value gives one change for each member that differs. */
 export function changesBetween(before: Fields, after: Fields): StateChange[] {
   return changedNames(before, after).flatMap((field) => {
-    const [old, current] = [before.get(field), after.get(field)];
+    const old = before.get(field);
+    const current = after.get(field);
     if (isObject(old) !== isObject(current))
       return { field, before: excerpt(outline(old), 0), after: excerpt(outline(current), 0) };
     const isLong = old && current && Math.max(old.length, current.length) > VALUE_MAX;

@@ -127,7 +127,9 @@ export class StepRecorder implements RunObserver {
     writers.observe(id, state);
     this.summaries.push(summary);
     this.latest[replica] = { fields, list: state.list.slice(), summary };
-    [this.lastCalls, this.calls, this.arrived] = [this.calls, [], undefined];
+    this.lastCalls = this.calls;
+    this.calls = [];
+    this.arrived = undefined;
   }
 
   /** Records the step in which the code threw. */

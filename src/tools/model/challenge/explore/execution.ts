@@ -183,7 +183,8 @@ export class Execution {
     if (!step.sent.endsWith(variant)) step.sent += variant;
     if (to === undefined || this.recipients?.add(to).size !== this.summaries.length) return;
     this.broadcasts++;
-    const [{ replica }, { term }] = [step, this.summaries[step.replica]!];
+    const { replica } = step;
+    const { term } = this.summaries[step.replica]!;
     if (this.coordinator?.replica === replica && this.coordinator.term === term) return;
     this.coordinator = { replica, term };
     step.takesOver = true;

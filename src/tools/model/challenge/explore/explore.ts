@@ -47,7 +47,8 @@ export interface Finding {
 }
 
 /** About how much longer the interpreter takes for an event than the cache does; likewise for starting a run. */
-export const [NEW_EVENT, NEW_RUN] = [6, 20];
+export const NEW_EVENT = 6;
+export const NEW_RUN = 20;
 /** After a move, the search waits for this many changes of state. It gives up after so many idle events for each replica. */
 const WAITS = [0, 1, 1, 2, 2, 3, 4, 6, 10];
 const IDLE_EVENTS = 8;

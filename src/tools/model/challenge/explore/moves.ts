@@ -62,7 +62,8 @@ export const coordinatorOf = ({ execution }: Turn): number =>
 
 function drawPairs(turn: Turn): PairTest {
   const { dice } = turn;
-  const [one, count] = [target(turn), idsOf(turn).length];
+  const one = target(turn);
+  const count = idsOf(turn).length;
   const minority = minorityAround(turn, one);
   const majority = groupAround(turn, one, majorityOf(count));
   const other = dice.oneOf(idsOf(turn).toSpliced(one, 1));
@@ -91,7 +92,8 @@ const repair: Move = ({ execution: { faults }, dice }) => {
 const release: Move = (turn) => {
   const { execution, dice } = turn;
   const { faults } = execution;
-  const [to, isAll] = [target(turn), dice.chance(30)];
+  const to = target(turn);
+  const isAll = dice.chance(30);
   if (dice.chance(70)) faults.setPairs('block', NONE);
   faults.setPairs('hold', NONE);
   faults.release((message) => isAll || message.to === to);

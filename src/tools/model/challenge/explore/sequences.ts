@@ -121,7 +121,8 @@ export const interruptRequests: Sequence = (turn) => {
   const { execution, dice, runFor } = turn;
   endMessageFaults(turn);
   for (let left = dice.between(1, 3); left > 0 && !turn.isOver(); left--) {
-    const [replica, { broadcasts }] = [target(turn), execution];
+    const replica = target(turn);
+    const { broadcasts } = execution;
     execution.faults.setPairs('block', NONE);
     ask(turn, replica, 50);
     runFor(ms(300), () => execution.broadcasts > broadcasts);

@@ -12,8 +12,10 @@ export class Versions {
   private readonly successors: Map<VersionId, VersionId>;
 
   constructor(original?: Versions) {
-    if (original)
-      [this.isForked, this.latestAnswered] = [original.isForked, original.latestAnswered];
+    if (original) {
+      this.isForked = original.isForked;
+      this.latestAnswered = original.latestAnswered;
+    }
     this.confirmed = new Set(original?.confirmed);
     this.byId = new Map(original?.byId);
     this.successors = new Map(original?.successors);
@@ -21,7 +23,8 @@ export class Versions {
 
   /** Blind writes may share a base, so they fork nothing. */
   onCreated(version: HeldVersion, isBlind: boolean): void {
-    const [{ id }, base] = [version.value, version.seen!.id];
+    const { id } = version.value;
+    const base = version.seen!.id;
     const earlierBase = this.byId.get(id)?.seen!.id ?? base;
     if (!isBlind && (earlierBase !== base || (this.successors.get(base) ?? id) !== id))
       this.isForked = true;

@@ -66,7 +66,8 @@ export class Summaries {
 
   /** `before` is the replica's last summary, unless it has restarted since. */
   of(state: CustomState, before: ReplicaSummary | undefined): ReplicaSummary {
-    const [memory, disk] = [this.fields(state.memory), this.fields(state.disk)];
+    const memory = this.fields(state.memory);
+    const disk = this.fields(state.disk);
     const numbers = new Map([...disk.numbers, ...memory.numbers]);
     const stamp = [...state.store.values()]
       .map((version) => version.stamp)
@@ -85,7 +86,8 @@ export class Summaries {
   }
 
   private guess(state: CustomState, numbers: ReplicaSummary['numbers']): RaftView {
-    const [memory, disk] = [this.fields(state.memory), this.fields(state.disk)];
+    const memory = this.fields(state.memory);
+    const disk = this.fields(state.disk);
     const inState = disk.log.length > 0 ? disk.log : memory.log;
     const log = state.list.length > 0 ? state.list.map(this.entry) : inState;
     let term: number | undefined;

@@ -23,7 +23,8 @@ export function observeNakamoto(
       const { protocol, state } = replicas()[slot]!;
       if (protocol.name !== 'nakamoto' || !state) return;
       const { chain } = state as NakamotoState;
-      const [before, { block: tip, wallets }] = [tips.get(slot), chain.at(-1)!];
+      const before = tips.get(slot);
+      const { block: tip, wallets } = chain.at(-1)!;
       if (before === tip) return;
       tips.set(slot, tip);
       const blocks = chain.map(({ block }) => block);

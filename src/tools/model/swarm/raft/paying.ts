@@ -31,7 +31,7 @@ export function withPayments(scenario: Scenario, repairedAt: Micros, dice: Seede
     initial: Object.fromEntries(
       accounts
         .filter((account) => account.startsWith(service))
-        .map((one) => [one, kind === 'account' ? BALANCE : 0]),
+        .map((account) => [account, kind === 'account' ? BALANCE : 0]),
     ),
     keys: { 'bank-': { kind } },
   });

@@ -192,7 +192,8 @@ function numberIn(text: string, scale: LatencyNotation): Omit<CellTime, 'isOneWa
   if (single) return { ms: msOf(single[1], single[2]) };
   if (bound) return { ms: msOf(bound[1], bound[2]), form: 'bound' };
   if (range) {
-    const [low, high] = [msOf(range[1], range[2] ?? range[4]), msOf(range[3], range[4])];
+    const low = msOf(range[1], range[2] ?? range[4]);
+    const high = msOf(range[3], range[4]);
     return { ms: low >= 0 && low <= high ? (low + high) / 2 : NaN, form: 'range' };
   }
   const parts = text.split('/').map((part) => SINGLE.exec(part.trim()));

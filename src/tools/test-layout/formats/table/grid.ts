@@ -177,7 +177,8 @@ export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntrie
   const isPlace = (name: string): boolean =>
     folded.has(foldedName(name)) || tagsOf(name).hasOnlyKnownParts;
   const entries: LatencyEntry[] = [];
-  const [timed, ofRows] = [new Set<string>(), new Set<string>()];
+  const timed = new Set<string>();
+  const ofRows = new Set<string>();
   const skipped = new Set(corners.value);
   const isSite = (name: string): boolean => {
     if (isSummary(name)) skipped.add(name);

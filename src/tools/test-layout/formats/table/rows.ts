@@ -75,7 +75,8 @@ function sentenceCells(line: string): string[] {
   if (text.length > LONGEST_SENTENCE || /[\t|;"]/.test(line.trim())) return [text];
   const isMarked = /[:=](?!>)/.test(text);
   for (const { 0: gap, index } of text.matchAll(isMarked ? /[:=](?!>)/g : / (?:[-–—] |is )?/g)) {
-    const [pair, time] = [text.slice(0, index).trim(), text.slice(index + gap.length).trim()];
+    const pair = text.slice(0, index).trim();
+    const time = text.slice(index + gap.length).trim();
     const listed = isMarked && isTime(time) && !pairIn(pair) ? pair.split(', ') : [];
     if (listed.length === 2) return [...listed, time];
     if (!isTime(time) || !pairIn(pair) || /,(?! ?\p{L})/u.test(pair)) continue;

@@ -99,7 +99,8 @@ function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSi
 
 /** True if two names differ by a slip of the keyboard: a letter added, dropped, changed or swapped. */
 function areSpelledAlike(one: TableSite, other: TableSite): boolean {
-  let [a, b] = [foldedName(one.name), foldedName(other.name)];
+  let a = foldedName(one.name);
+  let b = foldedName(other.name);
   const isNumbered = /\d|\b[a-z]$/i.test(one.name) && a.slice(0, -1) === b.slice(0, -1);
   if (a.length < 4 || isNumbered || (one.tags.hasOnlyKnownParts && other.tags.hasOnlyKnownParts))
     return false;

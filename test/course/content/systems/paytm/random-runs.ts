@@ -187,10 +187,8 @@ export async function findFailingPlan(
 
 export function balancesOf(run: Simulation, service: string): number[] {
   const { services } = run.scenario;
-  const [index, [key]] = [
-    Object.keys(services).indexOf(service),
-    Object.keys(services[service]!.initial),
-  ];
+  const index = Object.keys(services).indexOf(service);
+  const [key] = Object.keys(services[service]!.initial);
   return run.replicas
     .filter((replica) => replica.service === index && replica.up)
     .map(({ slot }) => run.held(slot, key!)!.data!);

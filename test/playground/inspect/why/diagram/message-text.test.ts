@@ -128,13 +128,13 @@ describe('message descriptions in the space-time diagram', async () => {
     'every kind of message is described in a complete sentence (language: %s)',
     (_, at) => {
       const context = contexts[at]!;
-      for (const each of samples) {
-        const text = contentsText(context, each);
+      for (const sample of samples) {
+        const text = contentsText(context, sample);
         expect(text).toMatch(/^\S.*[.?।]$/u);
         expect(text).not.toMatch(/undefined|NaN|\[object/);
-        expect(deliveryText(context, each.message)).toMatch(/[.।]$/u);
+        expect(deliveryText(context, sample.message)).toMatch(/[.।]$/u);
         // A transfer of leadership begins with the user, not with a timer or a request.
-        if (each.message.kind !== 'timeout-now') expect(each.origin).not.toBeNull();
+        if (sample.message.kind !== 'timeout-now') expect(sample.origin).not.toBeNull();
       }
     },
   );

@@ -47,7 +47,8 @@ test('whatever is done in the form, its file and its link read back equal', asyn
     const draft = createDraft();
     for (const act of actions) act(draft);
     const file = fileOf(draft);
-    const [fromFile, fromLink] = [createDraft(), createDraft()];
+    const fromFile = createDraft();
+    const fromLink = createDraft();
     fromFile.read(decisionText(file));
     fromLink.readLink(encodeDecision(file));
     for (const { store } of [fromFile, fromLink])
