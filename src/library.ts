@@ -1,4 +1,7 @@
-/** The library, `cap-local/engine`: exactly what docs/api.md lists. The app imports engine/internal.ts instead. */
+/**
+ * The public API of the library `cap-local/engine`. It exports exactly what docs/api.md lists. The
+ * app itself imports engine/internal.ts instead.
+ */
 export { BUILT_IN } from './entries/systems.ts';
 export { modelReportOfRun } from './engine/analysis/run-report.ts';
 export type { Judgement } from './engine/checker/judgement.ts';

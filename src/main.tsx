@@ -1,4 +1,12 @@
-/** The page's script. It starts the app, unless a product has a document of its own at this address. */
+/**
+ * The browser's entry point. It registers the features listed in `entries/features.ts`, and then
+ * starts the app. If the URL belongs to a standalone document, such as the essay or an embedded
+ * figure, it starts that document instead.
+ *
+ * To follow the startup, read `start.tsx`, which renders React, and then `app/create-app.ts`, which
+ * builds the store and its controllers. The simulation itself runs in a Web Worker (`worker/`), and
+ * `README.md` in this folder describes the whole layout.
+ */
 import { installFeatures } from './ui/kit/registry.ts';
 import { keepTrying } from './ui/kit/retry.ts';
 import { OTHER_DOCUMENTS } from './entries/documents.ts';
@@ -11,6 +19,6 @@ retryStylesheets();
 allowPageTranslation();
 installFeatures(FEATURES);
 
-const other = OTHER_DOCUMENTS.find(({ isOpen }) => isOpen());
-if (other) keepTrying(other.start);
+const standalone = OTHER_DOCUMENTS.find(({ isOpen }) => isOpen());
+if (standalone) keepTrying(standalone.start);
 else startApp(document.getElementById('root')!);

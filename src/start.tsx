@@ -1,4 +1,8 @@
-/** Starts the whole app in the page. */
+/**
+ * Starts the app in the page. `startApp` creates the store and the simulation worker, attaches the
+ * keyboard and sound handlers, starts the features, and renders the React tree. Code that the first
+ * screen does not need is downloaded later, and cached for offline use.
+ */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { createBrowserApp } from './app/browser.ts';
@@ -25,7 +29,8 @@ import { isMetered, saveForOffline } from './ui/kit/offline-copy.ts';
 import { provided } from './ui/kit/registry.ts';
 import { FEATURES } from './entries/features.ts';
 import { inOpening } from './app/player/guided.ts';
-// Last in the cascade, after the styles of the screen and the features.
+// Import these styles last, so that they come after the screen's and the features' styles in the
+// cascade.
 import './ui/shell/shell.css';
 import './ui/shell/live-column.css';
 import './ui/shell/landscape.css';
@@ -33,16 +38,16 @@ import './ui/shell/access.css';
 
 type Parts = Pick<ShellContext, 'app' | 'screen'>;
 
-/** Renders the app, and follows its language and theme. */
+/** Renders the app, and updates the page whenever the language or theme changes. */
 function render({ app, screen }: Parts, container: HTMLElement): void {
   const root = createRoot(container);
   const page = document.documentElement;
   let shown: Language | null = null;
-  function show(language: Language, words: Messages): void {
+  function show(language: Language, messages: Messages): void {
     page.lang = shown = language;
     // Render synchronously, so the static placeholders are replaced before the page is unhidden.
     flushSync(() =>
-      root.render(<AppShell shell={{ app, words, language, screen }} map={<LiveMap />} />),
+      root.render(<AppShell shell={{ app, words: messages, language, screen }} map={<LiveMap />} />),
     );
     page.classList.remove('returning');
     app.actions.onTextChanged();
@@ -50,11 +55,14 @@ function render({ app, screen }: Parts, container: HTMLElement): void {
 
   /** Loads messages and font before rendering, so that the page is never half translated. */
   async function applyLanguage(language: Language): Promise<void> {
-    const [words] = await Promise.all([loadWords(language), fontsLoaded(language)]);
-    if (app.store.getState().language === language) show(language, words);
+    const [messages] = await Promise.all([loadWords(language), fontsLoaded(language)]);
+    if (app.store.getState().language === language) show(language, messages);
   }
 
-  /** The offline copy has one language, so a choice that cannot be fetched is taken back. */
+  /**
+   * Switches to `language`. If its messages cannot be downloaded, reverts to the language on screen
+   * and shows a notice. This happens offline, because the offline cache holds only one language.
+   */
   async function switchLanguage(language: Language): Promise<void> {
     await applyLanguage(language).catch(() => {
       if (shown && app.store.getState().language === language) app.actions.setLanguage(shown);
@@ -73,7 +81,7 @@ function render({ app, screen }: Parts, container: HTMLElement): void {
   });
   keepTrying(() =>
     applyLanguage(app.store.getState().language).catch((error: unknown) => {
-      // English is part of this script, and stands in until the reader's language arrives.
+      // Show English, which is bundled with this script, until a retry loads the user's language.
       if (!shown) show('en', en);
       throw error;
     }),
@@ -102,24 +110,31 @@ function listenForKeys({ app, screen }: Parts): void {
   void loadKeyHandler();
 }
 
-/** Preloads the panels and keeps an offline copy, but spends a visitor's data only once they have acted. */
+/**
+ * Preloads the panels' code and caches the app for offline use. To save the visitor's data, the
+ * offline cache is filled only after they have clicked or pressed a key.
+ */
 function fetchTheRestLater({ store }: App, gate: Gate): void {
-  // A panel that fails to load is fetched again when it is opened.
+  // Ignore a failed preload. A panel that fails to load is fetched again when it is opened.
   const preload = async (): Promise<void> => {
     await new Promise<void>((resolve) => gate.whenOpen(resolve));
     await fetchPanels(store.getState().language).catch(() => undefined);
   };
   const acted = new Promise<void>((resolve) => {
-    // The press may be on Reload. Work given to the old service worker then would hold up its successor for 30 s.
+    // Ignore the press while an update is on offer, since it may be on the Reload button. Giving
+    // the old service worker work at that point would delay the new service worker by 30 s.
     const onPress = (): void => {
       if (!newerBuild.getState().reload) resolve();
     };
     for (const type of ['pointerdown', 'keydown']) addEventListener(type, onPress);
   });
   void acted.then(preload).then(async () => {
-    // A page that is opened from the file system needs no copy, and over plain HTTP can have none.
+    // Skip the offline cache in development, and for a page opened from the file system, which
+    // needs none. Over plain HTTP there is no service worker, so the registration below returns
+    // nothing.
     if (!import.meta.env.PROD || !location.protocol.startsWith('http')) return;
-    // A finger that only scrolls the page around an embed counts as acting.
+    // Skip the offline cache in an embed, where a finger that only scrolls the host page also
+    // counts as a press.
     if (store.getState().embedded) return;
     if (!(await registerServiceWorker().catch(() => undefined))) return;
     saveForOffline(store.getState().language);
@@ -127,11 +142,12 @@ function fetchTheRestLater({ store }: App, gate: Gate): void {
       if (language !== before.language) saveForOffline(language);
     });
   });
-  // The panels alone are fetched earlier: once a run has loaded, and the opening is not playing by itself.
+  // Preload the panels even before the first press, as soon as a run has loaded and the
+  // introduction is not playing by itself.
   const stopWatching = store.subscribe((state) => {
     const { summary, embedded } = state;
     const isPlaying = inOpening(state) && state.guided?.phase !== 'waiting';
-    // The visitor of a page that embeds the app may never use it.
+    // Do not preload in an embed, because the visitor of the host page may never use the app.
     if (embedded || isMetered() || summary.traceHash === '' || isPlaying) return;
     stopWatching();
     void preload();
@@ -148,7 +164,8 @@ export function startApp(container: HTMLElement): void {
   const screen = createScreen();
   app.start();
   watchFirstScreen({ app, screen }, gates);
-  // Service workers are missing over plain HTTP, and a sandboxed frame throws on access.
+  // Ignore a failure. Service workers are unavailable over plain HTTP, and accessing them throws in
+  // a sandboxed iframe.
   watchForNewerBuild(app).catch(() => undefined);
   watchForDeploy(app);
   listenForKeys({ app, screen });

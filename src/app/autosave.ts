@@ -1,4 +1,7 @@
-/** Keeps the preferences in storage, for this tab and for the next one. */
+/**
+ * Loads the user's preferences and saved work at startup, and writes changed preferences back to
+ * the storage that all tabs share.
+ */
 import type { AppPorts } from './ports.ts';
 import {
   NOTHING_SAVED,
@@ -17,13 +20,17 @@ import type { WorkLibrary } from './state/work.ts';
 import { createWorkLibrary } from './my-work/library.ts';
 import { importReleasedDrafts } from './my-work/released-drafts.ts';
 
-const holdsRun = (place: Storage): boolean =>
-  readRunText(place, OWN_RUN_KEY) !== '' || readSaved(place).fragment !== null;
+const hasStoredRun = (storage: Storage): boolean =>
+  readRunText(storage, OWN_RUN_KEY) !== '' || readSaved(storage).fragment !== null;
 
 export class Autosave {
+  /** The preferences as they were stored at startup. */
   readonly saved: Saved;
   readonly isFirstVisit: boolean;
-  /** Storage for runs and drafts saved as text. */
+  /**
+   * Storage for runs and drafts saved as text. Reads try this tab's storage first, and writes also
+   * go to the shared storage.
+   */
   readonly storage: Storage;
   readonly work: WorkLibrary;
   private readonly ports: Pick<AppPorts, 'storage' | 'tabStorage'>;
@@ -39,9 +46,12 @@ export class Autosave {
     this.isFirstVisit = this.saved === NOTHING_SAVED && !this.hasRun;
   }
 
-  /** True if storage holds a run of the user's own. */
+  /**
+   * True if storage holds a run that belongs to the user, as opposed to a lesson or a received
+   * link.
+   */
   get hasRun(): boolean {
-    return [this.ports.tabStorage, this.ports.storage].some(holdsRun);
+    return [this.ports.tabStorage, this.ports.storage].some(hasStoredRun);
   }
 
   savePreferences(state: State, openingSeen: boolean): void {

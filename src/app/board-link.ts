@@ -1,4 +1,7 @@
-/** A whiteboard's run opens on its own page, and leaves the run on the map alone. */
+/**
+ * Opens runs that were made on the whiteboard. Such a run opens on the whiteboard's page, and does
+ * not replace the run on the map.
+ */
 import { isBoardRun } from '../engine/internal.ts';
 import type { Run } from '../engine/internal.ts';
 import type { App } from './state/app.ts';
@@ -6,7 +9,10 @@ import type { Opener } from './roles.ts';
 import { WHITEBOARD, showOnBoard } from './state/board.ts';
 import { hasPanel } from './state/panels.ts';
 
-/** Returns false, and does nothing, if the run is not a board's. */
+/**
+ * Opens `run` on the whiteboard and returns true. If `run` is not a whiteboard run, does nothing
+ * and returns false.
+ */
 export function openOnBoard(
   { store, opener }: Pick<App, 'store'> & { readonly opener: Pick<Opener, 'hasRun' | 'showOwn'> },
   run: Run,
@@ -14,7 +20,9 @@ export function openOnBoard(
   if (!isBoardRun(run) || !hasPanel(WHITEBOARD)) return false;
   if (!opener.hasRun) opener.showOwn();
   showOnBoard({ store }, run);
-  // A link that is pasted into the address bar goes on to open the page that its query names, which may be none.
+  // Open the whiteboard again in a microtask. When a link is pasted into the address bar, the
+  // caller next opens the page named in the URL's query, and a query that names no page would close
+  // the whiteboard.
   queueMicrotask(() => store.setState({ panel: WHITEBOARD }));
   return true;
 }

@@ -13,7 +13,10 @@ import { syncHistoryEntry } from './routes/browser-history.ts';
 import { addressPort, followHistory, tidyAddress } from './routes/url-sync.ts';
 import { pageIn, playgroundIn } from './state/destinations.ts';
 
-/** Returns the browser's storage, or a stand-in if it is unavailable. Merely accessing the property can throw. */
+/**
+ * Returns the browser's storage, or a stub that stores nothing if storage is unavailable. Merely
+ * accessing the property can throw.
+ */
 function browserStorage(name: 'localStorage' | 'sessionStorage'): ListableStorage {
   try {
     return window[name];
@@ -22,7 +25,10 @@ function browserStorage(name: 'localStorage' | 'sessionStorage'): ListableStorag
   }
 }
 
-/** Creates the app without starting it. */
+/**
+ * Creates the app and connects it to the browser's storage, URL, history and workers. Does not
+ * start the app.
+ */
 export function createBrowserApp(
   openingScript?: AppPorts['openingScript'],
   gates?: DownloadGates,
@@ -30,7 +36,7 @@ export function createBrowserApp(
 ): App {
   const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
   const lazyCode = lazyModule(() => import('./lazy-code.ts'));
-  const unknown = tidyAddress();
+  const unknownParameter = tidyAddress();
   syncHistoryEntry();
   const { search } = window.location;
   const embedded = new URLSearchParams(search).has('embed');
@@ -52,7 +58,7 @@ export function createBrowserApp(
     panel: pageIn(search),
     playground: playgroundIn(search),
   });
-  if (unknown) app.store.setState({ notice: { key: 'address', parameters: { name: unknown } } });
+  if (unknownParameter) app.store.setState({ notice: { key: 'address', parameters: { name: unknownParameter } } });
   if (embedded) followVisibility(app.store, document.documentElement);
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {

@@ -1,3 +1,20 @@
+/**
+ * Builds the app: the zustand store, the actions, and the controllers behind the actions. This
+ * folder has no React code. The browser's services are passed in as `AppPorts` (see `browser.ts`),
+ * so that tests can replace them.
+ *
+ * The main parts are:
+ * - `RunSession`, which owns the displayed run, its playhead and its worker.
+ * - `InterventionController`, which applies the user's faults and requests.
+ * - `Replays`, which replays the run with another mode, other settings or another seed.
+ * - `RunOpener` and `OwnRun`, which decide which run is on screen and whether that run is the
+ *   user's.
+ * - `Player`, which plays scripts such as the introduction and the lessons.
+ *
+ * `FrameLoop` drives them all by calling `tick` on each animation frame, and stops while nothing
+ * changes.
+ */
+
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
@@ -33,9 +50,12 @@ import { RunOpener } from './run-opener.ts';
 import type { SessionListener } from './run/session-ports.ts';
 
 const SAVE_EVERY_MS = 3000;
-const IN_ADDRESS = ['run', 'branches', 'comparedRuns', 'playing', 'ownRunId'] as const;
+const FIELDS_IN_URL = ['run', 'branches', 'comparedRuns', 'playing', 'ownRunId'] as const;
 
-/** The session lies below the controllers, so it reports to them through this. */
+/**
+ * Forwards the session's events to the controllers. The session cannot call them directly, because
+ * they import the session.
+ */
 const sessionListener = (app: Application): SessionListener => ({
   onRefusal: (refusal) => app.interventions.onRefused(refusal),
   onIntervened: () => {
@@ -53,8 +73,8 @@ const sessionListener = (app: Application): SessionListener => ({
 });
 
 /**
- * Components see only `App`. Each controller receives this object, but declares an interface of the parts that it uses,
- * and can reach no others.
+ * The implementation of `App`. Components see only the `App` interface. Each controller receives
+ * this whole object, but declares an interface with just the parts that it uses.
  */
 class Application implements App {
   readonly store: StoreApi<State>;
@@ -73,10 +93,16 @@ class Application implements App {
   readonly linkRestore: LinkRestore;
   readonly autosave: Autosave;
   readonly lazyCode: LazyCodeLoader;
-  /** Null until runs are first compared, since their code loads on demand. */
+  /**
+   * The runs shown side by side. The field is null until runs are first compared, since their code
+   * loads on demand.
+   */
   comparisons: ComparisonRuns | null = null;
   isDrawingCut = false;
-  /** The system's setting. The opening may override it in the store while it plays hop by hop. */
+  /**
+   * The operating system's reduced-motion setting. The store's `reducedMotion` can differ, because
+   * the introduction turns it on to play one network hop at a time.
+   */
   prefersReducedMotion: boolean;
   private readonly idle: IdlePause;
   private sinceSaveMs = 0;
@@ -86,9 +112,9 @@ class Application implements App {
   private isStarted = false;
   private readonly loop: FrameLoop;
 
-  constructor(given: AppPorts) {
-    this.loop = new FrameLoop(given.everyFrame, this.onAnimationFrame, this.save);
-    const ports = this.loop.wokenBy(given);
+  constructor(basePorts: AppPorts) {
+    this.loop = new FrameLoop(basePorts.everyFrame, this.onAnimationFrame, this.save);
+    const ports = this.loop.wokenBy(basePorts);
     this.ports = ports;
     this.prefersReducedMotion = ports.reducedMotion;
     this.autosave = new Autosave(ports);
@@ -130,7 +156,7 @@ class Application implements App {
         this.session.setSubscriptions(now);
       if (now.isOutOfView !== before.isOutOfView) this.followView();
       // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
-      if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.hasUnsavedChanges = true;
+      if (FIELDS_IN_URL.some((field) => now[field] !== before[field])) this.hasUnsavedChanges = true;
       if (currentLessonPlace(now) !== currentLessonPlace(before)) this.hasUnsavedChanges = true;
       const showWholeRun = wantsWholeRun(now, before);
       if (showWholeRun !== now.showWholeRun) this.store.setState({ showWholeRun });
@@ -139,8 +165,8 @@ class Application implements App {
 
   readonly frame: App['frame'] = () => this.session.frame;
   readonly onFrame: App['onFrame'] = (listener) => this.session.onFrame(listener);
-  readonly openReplays: App['openReplays'] = (...given) =>
-    this.session.client.openReplays(...given);
+  readonly openReplays: App['openReplays'] = (...args) =>
+    this.session.client.openReplays(...args);
   readonly comparedApps: App['comparedApps'] = () => this.comparisons?.apps ?? [];
 
   readonly start = (): void => {
@@ -150,8 +176,10 @@ class Application implements App {
     this.ports.gates?.run.whenOpen(() => this.followView());
   };
 
+  /** Runs the frame loop only while the app is started, has a worker and is visible. */
   private followView(): void {
-    // While the worker is postponed, its silence must not count as a hang.
+    // Keep the loop off while the worker's start is postponed. Otherwise the watchdog would treat
+    // the missing replies as a hang.
     const hasWorker = this.ports.gates?.run.isOpen ?? true;
     this.loop.enable(this.isStarted && hasWorker && !this.state.isOutOfView);
   }
@@ -199,7 +227,10 @@ class Application implements App {
     if (isDue || this.sinceSaveMs >= slowdown * SAVE_EVERY_MS) this.save();
   }
 
-  /** A worker that has gone silent is noticed only by counting frames. */
+  /**
+   * True while any worker has a request to answer. The frame loop must keep running then, because
+   * the watchdog that detects a hung worker counts time in animation frames.
+   */
   private get awaitsWorker(): boolean {
     const { session, comparisons, replays } = this;
     return [session, comparisons, replays.prefetch].some((part) => part?.isWaiting);

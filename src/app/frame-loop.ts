@@ -1,7 +1,10 @@
 /** Requests animation frames only while something happens, so that a paused page costs no power. */
 import type { AppPorts } from './ports.ts';
 
-/** Frames go on for this long after the last sign of life. It outlasts the throttles between a change and what follows from it. */
+/**
+ * How long the loop keeps running after the last call to `wake`. This is longer than the throttle
+ * intervals that can delay the effects of a change.
+ */
 export const QUIET_MS = 600;
 
 export class FrameLoop {
@@ -24,20 +27,26 @@ export class FrameLoop {
     else this.stop();
   }
 
-  /** Call on anything that a frame may have to follow up, and from `tick` while a timer runs. */
+  /**
+   * Starts the loop, or keeps it running. Call after any event that may need work in a later frame,
+   * and from `tick` while a timer is counting.
+   */
   readonly wake = (): void => {
     this.quietMs = 0;
     if (this.isEnabled) this.stopFrames ??= this.everyFrame(this.frame);
   };
 
-  /** The same ports, in which a worker's message in either direction, its death, and the arrival of code wake the loop. */
+  /**
+   * Returns a copy of `ports` that wakes the loop when a message is sent to or received from a
+   * worker, when a worker dies, and when lazy-loaded code arrives.
+   */
   wokenBy(ports: AppPorts): AppPorts {
     const { openChannel, lazyCode } = ports;
     const waking =
-      <Given extends unknown[]>(call: (...given: Given) => void) =>
-      (...given: Given): void => {
+      <Given extends unknown[]>(call: (...args: Given) => void) =>
+      (...args: Given): void => {
         this.wake();
-        call(...given);
+        call(...args);
       };
     return {
       ...ports,
@@ -57,7 +66,8 @@ export class FrameLoop {
   }
 
   private readonly frame = (elapsedMs: number): void => {
-    // A stall is not quiet: the frames that it swallowed may have had work to do.
+    // Cap the time that one frame adds. After a stall, the frames that were skipped may have left
+    // work to do, so the loop must not stop at once.
     this.quietMs += Math.min(elapsedMs, QUIET_MS / 10);
     this.tick(elapsedMs);
     if (this.quietMs < QUIET_MS) return;

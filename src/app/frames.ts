@@ -1,9 +1,13 @@
-/** The animation frames that drive an app. */
+/** Connects the app to the browser's animation frames, and tracks whether the app is visible. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { AppPorts } from './ports.ts';
 import type { State } from './state/state.ts';
 
-/** `tick` runs just after each frame is painted, so that React's work and the browser's layout are two short tasks. */
+/**
+ * Calls `tick` once per animation frame, and returns a function that stops the calls. `tick` runs
+ * just after the frame is painted, so that React's work and the browser's layout are two short
+ * tasks instead of one long task.
+ */
 export const everyFrame: AppPorts['everyFrame'] = (tick) => {
   let last: number | undefined;
   let isStopped = false;
@@ -24,7 +28,10 @@ export const everyFrame: AppPorts['everyFrame'] = (tick) => {
   };
 };
 
-/** Keeps `isOutOfView` in step with `element`, also from inside a frame on another origin. Returns a function that stops it. */
+/**
+ * Keeps the store's `isOutOfView` up to date as `element` enters and leaves the viewport. This also
+ * works inside a cross-origin iframe. Returns a function that stops observing.
+ */
 export function followVisibility(store: StoreApi<State>, element: Element): () => void {
   const observer = new IntersectionObserver((entries) =>
     store.setState({ isOutOfView: !entries.at(-1)!.isIntersecting }),

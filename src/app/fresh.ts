@@ -1,4 +1,4 @@
-/** Initial state of the app, and of a run of a built-in scenario. */
+/** Builds the app's initial state, and new runs of built-in scenarios. */
 import { preferredLanguage } from './persistence/browser-language.ts';
 import { CURTAIN, OPENING_SCENARIO, SCENARIO_OPENS_AT } from './run/first-run.ts';
 import { initialState } from './run/initial.ts';

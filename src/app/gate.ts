@@ -1,4 +1,4 @@
-/** Holds work back until `open` is called. Once open, a gate stays open. */
+/** A one-way latch that queues callbacks until `open` is called. Once open, a gate stays open. */
 export class Gate {
   private waiting: (() => void)[] | null = [];
 
@@ -19,10 +19,16 @@ export class Gate {
   }
 }
 
-/** Downloads that must not compete for bandwidth with the screen that the address asks for. */
+/**
+ * Gates that delay downloads, so that they do not compete for bandwidth with the first screen that
+ * the URL opens.
+ */
 export interface DownloadGates {
-  /** The run's worker. It waits only while the run is hidden behind a page that is still loading. */
+  /**
+   * Delays the start of the run's worker. This gate is closed only while the run is hidden behind a
+   * page that is still loading.
+   */
   readonly run: Gate;
-  /** Code that is fetched in advance, such as that which saves the run. */
+  /** Delays code that is prefetched, such as the code that saves the run. */
   readonly background: Gate;
 }

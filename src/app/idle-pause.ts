@@ -20,33 +20,37 @@ const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'restart'
 export class IdlePause {
   private readonly store: StoreApi<State>;
   private idleMs = 0;
-  /** True if paused for idleness rather than by the user. */
+  /** True if playback was paused because the user was idle, and not by the user. */
   private paused = false;
 
   constructor(store: StoreApi<State>) {
     this.store = store;
   }
 
+  /**
+   * Wraps each action so that it calls `onAction`, resets the idle timer and, if needed, resumes
+   * playback.
+   */
   wrapActions(actions: Actions, onAction: () => void): Actions {
-    const watched = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
+    const wrap = ([name, action]: [string, (...all: unknown[]) => unknown]) => [
       name,
-      (...all: unknown[]) => {
+      (...args: unknown[]) => {
         onAction();
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
         // Do not call `resume` here: a share link specifies whether its run starts playing.
         if (name === 'openLink' || name === 'openEntry') this.paused = false;
-        return act(...all);
+        return action(...args);
       },
     ];
-    return Object.fromEntries(Object.entries(actions).map(watched)) as Actions;
+    return Object.fromEntries(Object.entries(actions).map(wrap)) as Actions;
   }
 
   tick(elapsedMs: number): void {
     const state = this.store.getState();
     const { playing, isPresenterPaced } = state;
     if (this.paused && playing) this.resume();
-    // Do not pause an idle page during the opening, in a lesson or in presenter view.
+    // Do not pause an idle page during the introduction, in a lesson or in presenter view.
     const unattended = playing && !inOpening(state) && !inLesson(state) && !isPresenterPaced;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;

@@ -18,7 +18,7 @@ export class InterventionNotices {
   showNewWarning(): void {
     const { summary, notice, guided } = this.store.getState();
     const { count = 0, warning } = summary.interventionWarnings ?? {};
-    // Seeking back lowers the count.
+    // Seeking back reduces the number of warnings, so lower `reportedCount` to match.
     this.reportedCount = Math.min(this.reportedCount, count);
     if (!warning || count === this.reportedCount || inLesson({ guided })) return;
     if (notice && notice.key !== 'intervention') return;

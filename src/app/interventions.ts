@@ -1,4 +1,11 @@
-/** Applies the user's interventions to the run in order, and shows a notice for each result. */
+/**
+ * Turns the user's actions, such as a cut, a repair or a payment, into interventions, and shows a
+ * notice with the result of each. Also handles undo and redo.
+ *
+ * The worker applies one change at a time. An action that arrives while the worker is busy is
+ * queued, so actions take effect in order. If a script such as a lesson is waiting for the user to
+ * act, the action goes to the script's player instead.
+ */
 import type { Change as Asked, Replacement } from '../engine/internal.ts';
 import type { Refusal, UntimedIntervention } from '../worker/shared/messages.ts';
 import { lastUndoGroup } from '../worker/shared/undo-group.ts';
@@ -30,7 +37,10 @@ export class InterventionController {
   private readonly app: Parts;
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
-  /** The payment that the user last asked to step through. It may have to wait for the worker. */
+  /**
+   * The request of the payment that the user last asked to step through. It is remembered here
+   * because the request may be queued until the worker is free.
+   */
   private steppedAct: Request['request'] | null = null;
 
   constructor(app: Parts) {
@@ -51,9 +61,9 @@ export class InterventionController {
 
   onRefused(refusal: Refusal): void {
     const { pending } = this;
-    const nothing = refusal.kind === 'changes-nothing';
+    const changesNothing = refusal.kind === 'changes-nothing';
     if (
-      nothing &&
+      changesNothing &&
       pending &&
       this.app.comparisons?.tryIntervention(pending.intervention, () =>
         this.reportRefusal(refusal),
@@ -97,7 +107,8 @@ export class InterventionController {
         stormParameters,
         this.state.summary.downHosts,
       );
-      // That the user's run was replaced matters more.
+      // Do not replace the notice that says the user's previous run was put aside, since that
+      // notice is more important.
       if (notice && this.state.notice?.key !== 'adopted') this.app.session.showNotice(notice);
     });
   }
@@ -147,14 +158,17 @@ export class InterventionController {
     if (this.app.session.intervene(interventions)) this.pending = this.pendingOf(interventions[0]!);
   }
 
-  /** Sends all the requests at one instant or, if one of their clients is busy, none. */
+  /**
+   * Sends all the requests at the same simulated time. If any of their clients is still waiting for
+   * a reply, sends none and shows a notice.
+   */
   private invoke(...requests: readonly Request[]): void {
     if (!requests[0] || this.app.player.intercept({ kind: 'invoke', ...requests[0] })) return;
     for (const { client } of requests) {
       const phone = this.state.summary.phones.find((candidate) => candidate.client === client);
-      const systems = this.app.comparisons?.runsAwaitingReply(client) ?? '';
-      if (systems !== '' || (phone && isWaiting(phone))) {
-        this.app.session.showNotice({ key: 'busy', parameters: { client, systems } });
+      const busyRuns = this.app.comparisons?.runsAwaitingReply(client) ?? '';
+      if (busyRuns !== '' || (phone && isWaiting(phone))) {
+        this.app.session.showNotice({ key: 'busy', parameters: { client, systems: busyRuns } });
         return;
       }
     }
@@ -186,7 +200,10 @@ export class InterventionController {
     if (this.app.session.repairAll()) this.pending = this.pendingOf(null);
   };
 
-  /** True if the user may act now: the run is not over and the worker is free. If it is busy, queues `retry`. */
+  /**
+   * Returns true if an intervention can be sent now. At the end of the run, shows a notice and
+   * returns false. While the worker is busy, queues `retry` and returns false.
+   */
   private mayActNow(retry: () => void): boolean {
     const { session, replays } = this.app;
     if (session.isAtTimeLimit) session.showFinishedNotice();
@@ -216,7 +233,8 @@ export class InterventionController {
     const { player, session, replays } = this.app;
     const editHistory = this.state.guided?.script.editHistory;
     if (isInputPrompted(this.state)) {
-      // Only a presenter may go back from the closing card.
+      // Undo goes back one step of the script. Once the script has ended, only a presenter may go
+      // back.
       if (this.state.isPresenterPaced || !isScriptOver(this.state)) player.back();
     }
     // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.

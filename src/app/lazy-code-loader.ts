@@ -1,4 +1,4 @@
-/** Runs callbacks that need the lazy-loaded code: at once if it is loaded, otherwise after the download. */
+/** Gives access to `lazy-code.ts`, the part of the app that is downloaded on demand. */
 import type { LazyCode } from './lazy-code.ts';
 import type { AppPorts } from './ports.ts';
 import type { RunSession } from './run/session.ts';
@@ -17,12 +17,17 @@ export class LazyCodeLoader {
 
   readonly getIfLoaded = (): LazyCode | null => this.app.ports.lazyCode.getIfLoaded();
 
+  /**
+   * Calls `then` with the lazy-loaded code: at once if the code is loaded, and otherwise after the
+   * download. Calls `otherwise` if the download fails.
+   */
   whenLoaded(then: (code: LazyCode) => void, otherwise?: () => void): void {
-    const here = this.getIfLoaded();
-    if (here) then(here);
+    const code = this.getIfLoaded();
+    if (code) then(code);
     else void this.fetch().then((loaded) => (loaded ? then(loaded) : otherwise?.()));
   }
 
+  /** Downloads the code. If the download fails, shows a notice and returns null. */
   async fetch(): Promise<LazyCode | null> {
     try {
       return await this.app.ports.lazyCode.load();

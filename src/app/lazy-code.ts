@@ -1,4 +1,8 @@
-/** Lazy-loaded code that the opening does not need: share links, files, settings and validation. */
+/**
+ * The part of the app that is downloaded on demand, because the introduction does not need it:
+ * share links, files, settings, validation, comparison and timeline navigation. Other files reach
+ * these exports through `LazyCodeLoader`.
+ */
 import '../entries/systems.ts';
 import { LIMITS, parseRunOf, resolveScenario } from '../engine/internal.ts';
 import type { Run } from '../engine/internal.ts';
@@ -36,15 +40,18 @@ export function isRunnable(run: Run): boolean {
   return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
 }
 
-/** The refusal of interventions that no link or file could hold, such as too large an amount. */
+/**
+ * Returns an error notice if the interventions could not be stored in a share link or file, for
+ * example because an amount is too large. Returns null if they are valid.
+ */
 export function refusalOf(
   { scenario, ...run }: Run,
   untimed: readonly UntimedIntervention[],
 ): Notice | null {
-  const interventions = untimed.map((one) => ({ ...one, at: 1 }));
-  const read = parseRunOf(scenario, { ...run, interventions });
-  if (read.ok) return null;
-  const { kind, path, parameters } = read.problem;
+  const interventions = untimed.map((intervention) => ({ ...intervention, at: 1 }));
+  const parsed = parseRunOf(scenario, { ...run, interventions });
+  if (parsed.ok) return null;
+  const { kind, path, parameters } = parsed.problem;
   return { key: 'outOfLimits', parameters: { ...parameters, kind, field: path } };
 }
 

@@ -1,4 +1,7 @@
-/** After a shared link is opened, waits until its run reaches the saved time, then shows any notice about the link. */
+/**
+ * Shows the banner and the notices for a run that was opened from a share link, a file or storage.
+ * Most notices must wait until the worker has replayed the run up to the link's time.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
@@ -78,13 +81,15 @@ export class LinkRestore implements LinkNotices {
     this.pending = null;
     const state = store.getState();
     // Compare the replay with the sender's result only if the run and playhead still match the share link.
-    const sent = state.run === run && session.playhead === link.playhead;
-    const notice = sent && this.lazyCode.getIfLoaded()?.replayNotice(link, state);
-    // The offer to continue a lesson is made only once, so nothing replaces it.
+    const matchesLink = state.run === run && session.playhead === link.playhead;
+    const notice = matchesLink && this.lazyCode.getIfLoaded()?.replayNotice(link, state);
+    // Do not replace the notice that offers to continue a lesson, because that offer is made only
+    // once.
     if (notice && state.notice?.key !== 'unfinished') session.showNotice(notice);
-    else if (sent && this.isReload && !state.notice)
+    else if (matchesLink && this.isReload && !state.notice)
       session.showNotice({ key: 'restored', parameters: {} });
-    // These notices may have replaced a warning, which is then shown again after them.
+    // The notices above may have replaced a warning about an intervention. Reset the warnings, so
+    // that the warning is shown again afterwards.
     if (notice || this.isReload) this.interventions.reset();
     if (link.playing) store.setState({ playing: true });
   }

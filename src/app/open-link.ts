@@ -1,4 +1,11 @@
-/** Opens a run from a link, a file, storage or the browser's history. Lazy-loaded, with the code that decodes them. */
+/**
+ * Opens a run from a share link, a file, storage or the browser's history. This file is
+ * lazy-loaded, together with the code that decodes them.
+ *
+ * A run opens either as the user's own run, which has an `ownRunId`, or as a visit: a temporary
+ * run, such as a lesson or a received link, that never replaces the user's own. A run that contains
+ * a user's protocol code opens only after the user agrees to run that code.
+ */
 import { ENGINE_REVISION, isSameRun, SECOND, protocolSourcesIn } from '../engine/internal.ts';
 import { isAlike } from '../formats/lesson/exercise-rules.ts';
 import { fragmentIn } from '../formats/link/address.ts';
@@ -30,21 +37,33 @@ export interface LinkParts extends SavedRunsParts, Pick<App, 'actions' | 'save'>
   readonly linkRestore: LinkNotices;
 }
 
-/** Holds the received run whose banner still stands. */
+/** The storage key of the received run whose share-link banner has not been dismissed yet. */
 const UNREAD_KEY = 'cap-local-unread-link';
 
-interface Arrival {
-  /** Without it, the run is a visit. */
+interface OpenOptions {
+  /**
+   * The id under which the run opens as the user's own. If the id is omitted or null, the run opens
+   * as a visit.
+   */
   readonly ownRunId?: number | null;
-  /** True if the browser's Back is to return to what is on screen now. */
+  /** True to add a browser history entry, so that Back returns to what is on screen now. */
   readonly addsEntry?: boolean;
-  /** The state in which the user left this run. */
+  /**
+   * The app's state when this run was last on screen. The run's undo history and branches are
+   * restored from it.
+   */
   readonly left?: State | undefined;
-  /** Called once the run is on screen. A run that holds code waits for a press. */
+  /**
+   * Called once the run is on screen. For a run that contains code, that happens only after the
+   * user agrees to run the code.
+   */
   readonly onShown?: () => void;
 }
 
-/** Opens what an entry of the browser's history holds. Returns false if that is nothing, or cannot be read. */
+/**
+ * Opens the run of a browser history entry. `id` is the entry's `ownRunId`, which is undefined for
+ * a link that the user followed. Returns false if the entry has no run, or the run cannot be read.
+ */
 export function openEntry(
   app: LinkParts,
   fragment: string,
@@ -54,22 +73,26 @@ export function openEntry(
   const { tabStorage } = app;
   const stored = savedRuns(app).atEntry(fragment, id);
   if (id !== null && stored && showStored(app, stored)) return true;
-  const whole = id === null && stored && openStored(stored);
-  if (!whole && fragment === '') return false;
-  const opened: OpenResult = whole ? { ok: true, link: whole } : openFragment(fragment);
+  const storedVisit = id === null && stored && openStored(stored);
+  if (!storedVisit && fragment === '') return false;
+  const opened: OpenResult = storedVisit ? { ok: true, link: storedVisit } : openFragment(fragment);
   if (!opened.ok) return open(app, opened, {});
   const { link } = opened;
   if (!link.lesson && openOnBoard(app, link.run)) return true;
   const isUnread =
     readStoryPlace(tabStorage, link.prefixHash) !== null ||
     readRunText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
-  open(app, opened, { ownRunId: id, onShown: () => whole && savedRuns(app).opened(stored) });
-  // The banner resumes a story that a reload has interrupted.
+  open(app, opened, { ownRunId: id, onShown: () => storedVisit && savedRuns(app).opened(stored) });
+  // Show the banner again if it was never dismissed, or if a reload interrupted the link's story
+  // (its narrated replay). The banner offers to resume the story.
   if (id === null && isUnread) showBanner(app);
   return true;
 }
 
-/** A link is a visit, under a banner, unless it is the very address of the user's own run. */
+/**
+ * Opens a link that the user followed, as a visit with a banner. If the link is exactly the URL of
+ * the user's own run, opens that run instead.
+ */
 function followLink(app: LinkParts, fragment: string, addsEntry: boolean): boolean {
   const runs = savedRuns(app);
   const own = runs.isOwnAddress(fragmentIn(fragment)) && runs.own;
@@ -77,13 +100,17 @@ function followLink(app: LinkParts, fragment: string, addsEntry: boolean): boole
   const opened = openFragment(fragment);
   if (opened.ok && !opened.link.lesson && openOnBoard(app, opened.link.run)) return true;
   if (!open(app, opened, { addsEntry })) return false;
-  // A link that is followed anew opens at its own moment.
+  // Forget any saved position in the link's narrated story, so that a newly followed link opens at
+  // the time that the link specifies.
   writeStoryPlace(app.ports.tabStorage, null);
   showBanner(app);
   return true;
 }
 
-/** A reload or Back shows the banner again, until it has been closed or its story has been left. */
+/**
+ * Shows the share-link banner. The banner is recorded in the tab's storage, so that a reload or
+ * Back shows it again, until the user closes the banner or leaves the link's story.
+ */
 function showBanner({ linkRestore, store, ports }: LinkParts): void {
   linkRestore.markShared();
   const { sharedRun } = store.getState();
@@ -116,15 +143,21 @@ export function openLink(
   });
 }
 
-/** An untouched run that has played for less than this may only have stood in while an address opened something else. */
-const WATCHED = 10 * SECOND;
+/**
+ * The playback time from which an unchanged run counts as watched. A run that played for less may
+ * only have been a placeholder while the URL opened something else.
+ */
+const MIN_WATCHED_TIME = 10 * SECOND;
 
-/** Says that the run is back, if the user has changed or watched it. */
+/** Arranges for a "restored" notice, if the user had changed or watched the run. */
 function announceReturn({ linkRestore }: LinkParts, stored: StoredRun): void {
-  if (stored.playhead >= WATCHED || isWorthKeeping(stored)) linkRestore.markRestored();
+  if (stored.playhead >= MIN_WATCHED_TIME || isWorthKeeping(stored)) linkRestore.markRestored();
 }
 
-/** Returns to the user's own run, at its moment. Returns false if what is stored cannot be theirs. */
+/**
+ * Shows the user's own run at the time where they left it. Returns false if no run is stored, or if
+ * the stored run cannot be the user's own, such as a lesson.
+ */
 export function returnToOwn(app: LinkParts): boolean {
   const { ownRun } = app;
   const stored = savedRuns(app).own;
@@ -136,7 +169,10 @@ export function returnToOwn(app: LinkParts): boolean {
   return true;
 }
 
-/** Opens what the plain address stands for. Returns false if that is nothing, or cannot be read. */
+/**
+ * Opens the last saved run, for a URL that names no run. Returns false if no run is saved, or the
+ * run cannot be read.
+ */
 export function reopenOwn(app: LinkParts): boolean {
   const { own } = savedRuns(app);
   if (!own || !showStored(app, own)) return false;
@@ -144,13 +180,17 @@ export function reopenOwn(app: LinkParts): boolean {
   return true;
 }
 
+/** Reopens the run that the user's current run replaced. */
 export function bringBack(app: LinkParts): void {
   app.save();
   const { earlier } = savedRuns(app);
   if (earlier && showStored(app, earlier, true)) app.linkRestore.markRestored();
 }
 
-/** Opens a run of My work. A visit that the user has changed stays a visit. */
+/**
+ * Opens a run that is saved in My work. A run that was saved as a changed visit opens as a visit
+ * again.
+ */
 export function openRunItem(app: LinkParts, item: WorkItem): void {
   showStored(app, runOfItem(item), true);
 }
@@ -160,14 +200,16 @@ function showStored(app: LinkParts, stored: StoredRun, addsEntry = false): boole
   const runs = savedRuns(app);
   const { own } = runs;
   const link = openStored(stored);
-  // Earlier releases saved whatever was on screen. That opens once, as a visit.
+  // Earlier releases saved whatever was on screen, even a lesson. Open such a run this once as a
+  // visit, and forget it. Also forget a run that cannot be read.
   if (!link || link.lesson || !isOwnable(link)) runs.forget(stored);
   if (!link) runs.setAside(stored.text);
   if (!link) return false;
   const isFirstRun = !opener.hasRun;
   if (!isFirstRun) store.setState({ notice: null });
   const isOwn = own?.text === stored.text;
-  // Another tab's version of this tab's run, and one that opens only in part, go on as runs of their own.
+  // Give the run a new id if it opens only in part, if it was saved as a visit, or if it is another
+  // tab's version of this tab's run.
   const isNew = link.isCutShort || (!isOwn && [0, own?.id].includes(stored.id));
   const ownRunId = isNew ? ownRun.newId() : isOwn ? own.id : stored.id;
   const left = ownRun.lastShown?.ownRunId === ownRunId ? ownRun.lastShown : undefined;
@@ -179,14 +221,18 @@ function showStored(app: LinkParts, stored: StoredRun, addsEntry = false): boole
   };
   const onShown = (): void => {
     if (!link.isCutShort) runs.opened(stored);
-    // Until it is saved, the address is still that of the visit, which a reload would open.
+    // Save at once to update the URL. Until then the URL still names the visit, so a reload would
+    // open the visit again.
     if (!isFirstRun) app.save();
   };
   openLinkValue(app, { ...link, ...moment }, { ownRunId, addsEntry, left, onShown });
   return true;
 }
 
-/** The offer stands until the user takes it, closes it or does something else. */
+/**
+ * Shows a notice that offers to continue the lesson that the user left unfinished. The lesson is
+ * forgotten as soon as the notice is accepted, closed or replaced.
+ */
 export function offerUnfinishedLesson({ store, ports }: LinkParts): void {
   const fragment = readRunText(ports.storage, UNFINISHED_KEY);
   if (fragment === '' || store.getState().notice) return;
@@ -209,7 +255,8 @@ export function openAndPlay(app: LinkParts, opened: OpenResult): void {
   const run = opened.ok ? opened.link.run : null;
   if (run && openOnBoard(app, run)) return;
   const name = run && topologyName(run);
-  // Each Run in the editor opens the topology again. The earlier ones become its branches, and not earlier runs.
+  // Pressing Run in the topology editor opens the topology again each time. Keep the same run id
+  // then, so that the earlier versions become branches instead of separate saved runs.
   const isEdited =
     name !== null && name === topologyName(shown.run) && isAlike(run!.settings, shown.run.settings);
   const ownRunId = (isEdited && shown.ownRunId) || ownRun.newId();
@@ -219,28 +266,32 @@ export function openAndPlay(app: LinkParts, opened: OpenResult): void {
   if (opened.ok && opened.warning) store.setState({ notice: opened.warning });
 }
 
-function open(app: LinkParts, opened: OpenResult, arrival: Arrival): boolean {
+function open(app: LinkParts, opened: OpenResult, options: OpenOptions): boolean {
   app.store.setState({ notice: opened.ok ? null : opened.notice });
-  if (opened.ok) openLinkValue(app, opened.link, arrival);
+  if (opened.ok) openLinkValue(app, opened.link, options);
   return opened.ok;
 }
 
-/** A link that holds code opens only on a press. */
-function openLinkValue(app: LinkParts, link: LinkContent, arrival: Arrival = {}): void {
+/**
+ * Opens a decoded link. If the link contains protocol code, first asks the user for permission to
+ * run the code.
+ */
+function openLinkValue(app: LinkParts, link: LinkContent, options: OpenOptions = {}): void {
   const { ownRun, actions, opener, store } = app;
   if (!opener.hasRun && protocolSourcesIn(link).length > 0) opener.showOwn();
   openOrHoldCode(app, link, () => {
     const { ownRunId, guided, page, run } = store.getState();
-    // Back from a link that was opened twice leads to what came before it.
+    // Add no history entry if the same link is already open, so that Back leads to the screen
+    // before the link.
     const isAgain =
       ownRunId === null &&
       !guided &&
       !page &&
       isSameRun(run, { ...link.run, engineRevision: run.engineRevision });
-    if (arrival.addsEntry && opener.hasRun && !isAgain) actions.pushHistoryEntry();
-    const id = link.lesson || !isOwnable(link) ? null : (arrival.ownRunId ?? null);
-    ownRun.switchTo(id, () => showLink(app, link, id, arrival.left));
-    arrival.onShown?.();
+    if (options.addsEntry && opener.hasRun && !isAgain) actions.pushHistoryEntry();
+    const id = link.lesson || !isOwnable(link) ? null : (options.ownRunId ?? null);
+    ownRun.switchTo(id, () => showLink(app, link, id, options.left));
+    options.onShown?.();
   });
 }
 
@@ -262,7 +313,8 @@ function showLink(app: LinkParts, link: LinkContent, id: number | null, left?: S
     branches,
     playedUntil: Math.max(link.playhead, link.playedUntil ?? 0, left?.playedUntil ?? 0),
   });
-  // Undo goes on where the user left their run, and does not lead back into the visit.
+  // Restore the undo history that the user's run had when they left it, so that Undo does not lead
+  // back into the visit.
   if (left) store.setState({ undoHistory: left.undoHistory });
   app.actions.compare(link.comparedRuns.map((run) => ({ run, savedTunableSettings: [] })));
   if (link.branches.length > 0)

@@ -1,6 +1,10 @@
 /**
- * Decides whether the run on screen is the user's own or a visit. A visit never replaces the user's own run unless it is
- * adopted. `saved-runs/` stores both.
+ * Decides whether the run on screen is the user's own run or a visit.
+ *
+ * The user's own run is the one that they experiment with, and that a reload or a new tab returns
+ * to. A visit is anything shown temporarily instead, such as a lesson, a system or a received link.
+ * `State.ownRunId` is null during a visit. A visit never replaces the user's own run unless it is
+ * adopted, which happens when the user changes it. The code in `saved-runs/` stores both kinds.
  */
 import type { Autosave } from './autosave.ts';
 import type { LazyCodeLoader } from './lazy-code-loader.ts';
@@ -17,14 +21,20 @@ interface Parts extends SavedRunsParts {
   readonly lazyCode: LazyCodeLoader;
 }
 
-/** Whatever the player plays, and whatever the code editor or an embed shows, is always a visit. */
+/**
+ * Returns true if the run on screen can be the user's own. A run that is shown by a script, the
+ * code editor or an embed is always a visit.
+ */
 const canBeOwn = (state: State): boolean =>
   !state.guided && !state.codeEditor && !state.embedded && isOwnable(state);
 
 export class OwnRun implements RunOwnership {
-  /** The state in which the user's own run was last on screen. It holds what a link lacks, such as the undo stack. */
+  /**
+   * The app's state when the user's own run was last on screen. This includes what a share link
+   * lacks, such as the undo stack.
+   */
   lastShown: State | null = null;
-  /** True once the user has changed a visit that cannot become their own. */
+  /** True once the user has changed a visit that cannot become their own run. */
   isVisitChanged = false;
   private readonly app: Parts;
   private lastId = 0;
@@ -49,12 +59,16 @@ export class OwnRun implements RunOwnership {
     return this.lastShown !== null || this.app.autosave.hasRun;
   }
 
-  /** An id that no earlier run has. */
+  /** Returns a run id that no earlier run has. */
   newId(): number {
     return (this.lastId = Math.max(Date.now(), this.lastId + 1));
   }
 
-  /** Has `load` put a run on screen: the user's own with this id, or a visit if it is null or the run cannot be theirs. */
+  /**
+   * Saves the current run, and then calls `load`, which must put another run on screen. The new run
+   * becomes the user's own under `id`. It is a visit instead if `id` is null or the run cannot be
+   * the user's.
+   */
   switchTo(id: number | null, load: () => void): void {
     const { store, lazyCode } = this.app;
     const { lastShown, state } = this;
@@ -70,7 +84,9 @@ export class OwnRun implements RunOwnership {
     store.setState({ ownRunId: canBeOwn(this.state) ? id : null });
   }
 
-  /** Makes the visit on screen the user's own run, if it can be. */
+  /**
+   * Makes the visit on screen the user's own run, unless it is of a kind that is always a visit.
+   */
   adopt(): void {
     if (!this.isSwitching) this.app.receivedAddress.release();
     if (this.isSwitching || this.state.ownRunId !== null) return;
@@ -92,7 +108,7 @@ export class OwnRun implements RunOwnership {
     if (this.isSwitching || !opener.hasRun) return;
     const runs = ports.lazyCode.getIfLoaded()?.savedRuns(this.app);
     if (state.ownRunId === null) runs?.saveLeft(this.lastShown);
-    // The opening has no address.
+    // Do not save the introductory script, which has no URL.
     if (inOpening(state)) return;
     const fetchCode = () => void ports.lazyCode.load().catch(() => undefined);
     if (runs) runs.save();

@@ -13,15 +13,19 @@ interface Parts extends Pick<App, 'store' | 'actions'> {
 }
 
 /**
- * Returns what carries over when the user switches maps in free play: the mode and the background traffic settings. N,
- * R and W do not carry over, because the maps have different numbers of replicas.
+ * Returns the parts of the run that are kept when the user switches maps in free play: the mode and
+ * the background traffic settings. N, R and W are not kept, because the maps have different numbers
+ * of replicas.
  */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
   settings: [...STANDARD_SETTINGS, ...sameTraffic(state.run)],
 });
 
-/** Opens the playground. It is lazy-loaded with the link encoder, since it saves the run on screen in the browser's history. */
+/**
+ * Opens the playground, on the map `wanted` if one is given. This function is lazy-loaded with the
+ * link encoder, since it saves the current run in the browser's history.
+ */
 export function openPlayground(
   { store, actions, opener }: Parts,
   wanted: Playground | undefined,
@@ -40,7 +44,8 @@ export function openPlayground(
     store.setState({ notice: null });
     opener.showOwn();
   }
-  // A topology of the user's own runs in the playground, so the way back from a page leads to it.
+  // The user's run is on a custom topology. If a page covers that run, only close the page below.
+  // Otherwise start a new run on the default map.
   else if (!isPlayground(state.run) && state.page === null) opener.openScenario('mumbai');
   // Close the open panel, unless the user opened it while the playground was loading.
   actions.openPanel(state.panel === panelAtPress ? null : state.panel);

@@ -1,7 +1,10 @@
 import type { OpenChannel, WorkerChannel } from '../worker/client/channel.ts';
 import type { Gate } from './gate.ts';
 
-/** Starts no worker until `gate` opens. Messages that are posted earlier are delivered then, in order. */
+/**
+ * Wraps `openChannel` so that the worker does not start until `gate` opens. Messages that are
+ * posted before then are queued, and delivered in order.
+ */
 export const postponedChannel =
   (openChannel: OpenChannel, gate: Gate): OpenChannel =>
   (onMessage, died) => {
@@ -12,7 +15,8 @@ export const postponedChannel =
       try {
         if (!isClosed) channel = openChannel(onMessage, died);
       } catch {
-        // The client then tries to start another worker, and reports why that fails.
+        // Report the failure as a dead worker. The client then tries to start another worker, and
+        // shows the error if that fails too.
         died();
       }
     });

@@ -1,9 +1,10 @@
 /**
- * Keeps a received address in the address bar until its content is on screen.
+ * Keeps the URL of a received link in the address bar until the link's content is on screen.
  *
- * Saving normally replaces the address with that of the run on the map. While a link is loading, waits for the user to
- * run its code, or has failed to load, that run only stands in for it. The address is then the only copy of the link,
- * and a reload must find it.
+ * Saving normally replaces the URL with that of the run on the map. But while a link is loading, is
+ * waiting for permission to run its code, or has failed to load, the run on the map is only a
+ * placeholder. The URL is then the only copy of the link, and must stay so that a reload can open
+ * it.
  */
 import type { App } from './state/app.ts';
 import type { PersistencePorts } from './persistence/ports.ts';
@@ -18,7 +19,7 @@ interface Parts extends Pick<App, 'store'> {
 export class ReceivedAddress {
   private readonly app: Parts;
   private isOpening = false;
-  /** The fragment of a link for which a download has failed. */
+  /** The URL fragment of a link that could not be opened because a download failed. */
   private failedFragment: string | null = null;
 
   constructor(app: Parts) {
@@ -26,17 +27,19 @@ export class ReceivedAddress {
     app.store.subscribe(({ notice }, before) => {
       if (notice === before.notice || notice?.key !== 'notFetched') return;
       const { address } = app.ports;
-      // An entry of the browser's history has no run id until the app has written its address.
+      // Decide whether the URL came from outside the app. A history entry has a run id only after
+      // the app has written the entry's URL.
       const isReceived = !app.opener.hasRun || address.readOwnRunId?.() === undefined;
       if (isReceived && address.read() !== '') this.failedFragment = address.read();
     });
-    // Once the whiteboard shows a link's board, a download that failed meanwhile no longer matters.
+    // Forget a failed download once the whiteboard has shown the link's run, since the link did
+    // open.
     boardLinkOf(app.store).subscribe(({ received }, before) => {
       if (received === null && before.received !== null) this.release();
     });
   }
 
-  /** True if the address must not be replaced now. */
+  /** True if the URL must not be replaced now. */
   get isKept(): boolean {
     const { store, ports } = this.app;
     const { notice, page } = store.getState();
@@ -46,7 +49,10 @@ export class ReceivedAddress {
     return this.isOpening || awaitsBoard || awaitsPress || hasFailed;
   }
 
-  /** Keeps the address during `open`, which may start and save a run to stand in for the link. */
+  /**
+   * Calls `open`, and keeps the URL unchanged during the call. `open` may start and save a
+   * placeholder run.
+   */
   keepDuring<Result>(open: () => Result): Result {
     this.isOpening = true;
     try {
@@ -56,7 +62,10 @@ export class ReceivedAddress {
     }
   }
 
-  /** Call when the user opens or changes a run, and so no longer waits for a link that failed to load. */
+  /**
+   * Allows the URL of a link that failed to load to be replaced. Call when the user opens or
+   * changes a run, and so is no longer waiting for that link.
+   */
   release(): void {
     this.failedFragment = null;
   }

@@ -1,3 +1,14 @@
+/**
+ * Handles the changes that replace the whole run: another mode, other settings, a new seed, a
+ * restart, or a different run. After a change of mode, settings or seed, the worker replays the
+ * same interventions up to the same playhead. Each change is pushed on the undo stack,
+ * `State.undoHistory`.
+ *
+ * This class also holds the queue of all changes that must wait for the worker. `tick` takes one
+ * change from the queue per frame, and only while the worker is free, so changes apply in the order
+ * in which the user made them.
+ */
+
 import { isSameRun } from '../engine/internal.ts';
 import type { Micros, Mode } from '../engine/internal.ts';
 import type { RunChange, RunVersion } from './state/changes.ts';
@@ -26,18 +37,27 @@ interface Parts extends UndoParts {
   readonly comparisons: Pick<ComparisonRuns, 'isIntervening'> | null;
 }
 
-/** Maximum undo depth for changes to the whole run, such as its mode, settings or seed. Each entry holds a run. */
-const MOST_CHANGES = 200;
+/**
+ * The maximum undo depth for changes to the whole run, such as its mode, settings or seed. Each
+ * entry holds a run.
+ */
+const MAX_UNDO_DEPTH = 200;
 
 export class Replays implements RunReplacer {
   private readonly app: Parts;
   /** A FIFO queue of changes to the run, such as a new mode, that must wait until the worker is free. */
   private queuedChanges: (() => void)[] = [];
-  /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
+  /**
+   * A counter that increases when the run is replaced. It is used to discard late callbacks for the
+   * previous run.
+   */
   private runGeneration = 0;
   private isDequeuing = false;
   private hasExplainedReplay = false;
-  /** Simulates the run in other modes in the background. Undefined until its code has loaded. */
+  /**
+   * Simulates the run in other modes in the background. The field is undefined until the
+   * prefetcher's code has loaded.
+   */
   prefetch: ModePrefetcher | undefined;
 
   constructor(app: Parts) {
@@ -62,7 +82,10 @@ export class Replays implements RunReplacer {
     this.queuedChanges.push(change);
   }
 
-  /** Runs `then` once the lazy code loads, unless the run was replaced meanwhile or the opening is playing. */
+  /**
+   * Calls `then` once the lazy code has loaded. Skips the call if the run was replaced meanwhile,
+   * or if the introductory script is playing.
+   */
   whenCodeLoads(then: (code: LazyCode) => void): void {
     const { runGeneration } = this;
     this.app.lazyCode.whenLoaded((code) => {
@@ -103,7 +126,11 @@ export class Replays implements RunReplacer {
     });
   }
 
-  /** A request of the user's own may end differently now, which needs saying once. Without traffic, the rewind shows it. */
+  /**
+   * Shows a notice, once per page load, that the user's own requests were replayed and may now have
+   * other outcomes. Without background traffic no notice is needed, because the rewind animation
+   * shows the replay.
+   */
   private explainReplay(): void {
     const { run, guided, notice, scenario } = this.state;
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
@@ -148,23 +175,25 @@ export class Replays implements RunReplacer {
       playedUntil: options.playedUntil ?? playhead,
       undone: [],
     };
-    const { undoHistory, branches, run: left } = this.state;
+    const { undoHistory, branches, run: previousRun } = this.state;
     const last = undoHistory.done.at(-1);
-    const isAgain = isTrial(kind) && isTrial(last?.kind) && isSameRun(last!.after.run, left);
+    const continuesSeries = isTrial(kind) && isTrial(last?.kind) && isSameRun(last!.after.run, previousRun);
     const done = savesBranch
-      ? [...undoHistory.done.slice(1 - MOST_CHANGES), { kind, before: this.version(), after }]
+      ? [...undoHistory.done.slice(1 - MAX_UNDO_DEPTH), { kind, before: this.version(), after }]
       : [];
     store.setState({ savedTunableSettings, undoHistory: { done, undone: [] } });
-    session.load(run, playhead, { ...(isAgain && { branches }), ...options, savesBranch });
+    session.load(run, playhead, { ...(continuesSeries && { branches }), ...options, savesBranch });
     if (savesBranch) this.app.ownRun.adopt();
   }
 
+  /** Returns a snapshot of the current run for the undo stack. */
   private version(): RunVersion {
     const { playhead, checkpoint } = this.app.session;
     const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     const undone = checkpoint?.undone ?? [];
-    // A link that is being opened has set its own title by now.
+    // Take the title from the last state of the user's run. If a link is being opened, the store
+    // already holds the link's title.
     const title = ownRunId === null ? null : this.app.ownRun.lastShown!.title;
     return { run, savedTunableSettings, ownRunId, title, branches, playhead, playedUntil, undone };
   }

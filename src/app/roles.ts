@@ -1,9 +1,10 @@
 /**
- * The methods of the controllers that lower files call.
+ * Interfaces through which lower-level files call the controllers without importing them.
  *
- * The controllers call the code of `src/app/lazy-code.ts`, and that code calls them back. It knows them only by the
- * interfaces here, so that the imports lead one way: from a controller to the lazy-loaded code, and from both to this
- * file. Each class documents its methods. A file that lies above a controller imports the class instead.
+ * The controllers call the code of `src/app/lazy-code.ts`, and that code calls the controllers
+ * back. To avoid an import cycle, the lazy-loaded code depends only on the interfaces in this file.
+ * The methods are documented in the classes that implement them. A file that a controller does not
+ * import can simply import that controller's class.
  */
 import type { Micros, Mode, Run } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
@@ -11,7 +12,7 @@ import type { LoadOptions } from './run/session-ports.ts';
 import type { RunChange } from './state/changes.ts';
 import type { SettingChange, State, Switched } from './state/state.ts';
 
-/** Starts runs. `RunOpener` implements it. */
+/** The methods of `RunOpener` that start runs. */
 export interface Opener {
   readonly hasRun: boolean;
   readonly showOwn: () => void;
@@ -21,7 +22,7 @@ export interface Opener {
   readonly branchesFor: (id: number | null) => State['branches'] | undefined;
 }
 
-/** Knows whether the run on screen is the user's own. `OwnRun` implements it. */
+/** The members of `OwnRun`, which tracks whether the run on screen is the user's own. */
 export interface RunOwnership {
   lastShown: State | null;
   readonly isVisitChanged: boolean;
@@ -30,7 +31,10 @@ export interface RunOwnership {
   readonly adopt: () => void;
 }
 
-/** Replaces the run on screen, and queues changes while the worker is busy. `Replays` implements it. */
+/**
+ * The methods of `Replays` that replace the run on screen, and queue changes while the worker is
+ * busy.
+ */
 export interface RunReplacer {
   readonly enqueue: (change: () => void) => void;
   readonly changeSettings: (
@@ -46,7 +50,9 @@ export interface RunReplacer {
   ) => void;
 }
 
-/** Shows the banner and the notices of a link that is being opened. `LinkRestore` implements it. */
+/**
+ * The methods of `LinkRestore` that show the banner and the notices of a link that is being opened.
+ */
 export interface LinkNotices {
   readonly setPending: (link: LinkContent, run: Run) => void;
   readonly markRestored: () => void;

@@ -1,4 +1,11 @@
-/** Chooses the first run, and starts new ones: the opening, the playground or a system. `open-link.ts` opens all others. */
+/**
+ * Chooses the run to show at startup, and starts new runs: the opening (the introduction for new
+ * users), the playground or a system. `open-link.ts` opens all existing runs.
+ *
+ * At startup, a run in the URL comes first. Otherwise a new user sees the opening, and a returning
+ * user gets their saved run. A run is either the user's own or a visit, which is shown temporarily
+ * and never replaces the user's own run.
+ */
 import type { Run } from '../engine/internal.ts';
 import { UNFINISHED_KEY, readRunText } from './persistence/saved.ts';
 import { isOwnable } from './state/destinations.ts';
@@ -73,7 +80,8 @@ export class RunOpener implements Opener {
       // Starting the opening clears all notices, so restore any notice about an invalid share link.
       store.setState({ notice });
     } else if (playground || !code?.reopenOwn(this.app)) {
-      // Following an address must not cost the user their run.
+      // If the user has a saved run with changes, open the playground as a visit, so that following
+      // a URL does not replace that run.
       const stored = code?.savedRuns(this.app).own;
       const isVisit = code ? stored && code.isWorthKeeping(stored) : autosave.hasRun;
       this.freePlay(playground ?? undefined, {}, isVisit ? null : undefined);
@@ -85,27 +93,38 @@ export class RunOpener implements Opener {
     }
   }
 
-  /** Returns to the user's own run, at its moment, or starts one. */
+  /**
+   * Shows the user's own run at the time where they left it, or starts a new run if they have none.
+   */
   showOwn(): void {
     if (!this.app.ownRun.exists) return this.freePlay();
     this.app.lazyCode.whenLoaded((code) => code.returnToOwn(this.app) || this.freePlay());
   }
 
-  /** Only the user's own run keeps its branches when it is loaded anew. */
+  /**
+   * Returns the branches with which the run `id` should load. If that run is the user's own run on
+   * screen, returns undefined, which keeps the current branches. Any other run starts with none.
+   */
   branchesFor(id: number | null): State['branches'] | undefined {
     return id !== null && id === this.state.ownRunId ? undefined : [];
   }
 
-  /** Ends what belongs to the run on screen, before another replaces it. */
+  /**
+   * Stops the script, drops queued changes and closes the panels of the current run. Call before
+   * another run replaces it.
+   */
   clearStage(): void {
     const { store, replays, prefersReducedMotion: reducedMotion } = this.app;
     this.leaveScript();
     replays.reset();
-    // The step-by-step opening forces reduced motion on.
+    // Also restore `reducedMotion`, which the step-by-step opening turns on.
     store.setState({ reducedMotion, panel: null, sharedRun: null, codeEditor: null });
   }
 
-  /** Starts a new run: the user's own if it can be, or a visit if `id` is null. */
+  /**
+   * Starts a new run of `scenario`. The run becomes the user's own under `id`. It is a visit
+   * instead if `id` is null, or if the scenario is always a visit.
+   */
   freePlay(
     scenario = OPENING_SCENARIO,
     carried: Partial<Run> = {},

@@ -6,8 +6,8 @@ import { inLesson } from './player/guided.ts';
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
   /**
-   * How many skipped requests the user has been told about. Null disables these notices; they are enabled only for a
-   * run opened from a file or share link.
+   * The number of skipped requests that have been reported to the user. Null disables these
+   * notices. They are enabled only for a run opened from a file or share link.
    */
   private reportedCount: number | null = null;
 

@@ -1,4 +1,12 @@
-/** Timeline navigation: activity counts, stepping between events, and branches. Lazy-loaded. */
+/**
+ * Handles the timeline's requests: counting events, stepping between events, measuring metrics, and
+ * opening, naming and comparing branches. This file is lazy-loaded.
+ *
+ * Most requests become queries to the run's worker, and the replies are stored in
+ * `State.timelineResults`. Subscriptions are queried again as the playhead moves, with throttling
+ * during playback. When the run changes, the old results are discarded, so that no result is shown
+ * for the wrong run.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import {
   LIMITS,
@@ -18,7 +26,7 @@ import type { RunSession } from './run/session.ts';
 import { WantedReadings } from './run/wanted-readings.ts';
 import type { State, TimelineResults, TimelineRequest } from './state/state.ts';
 
-const NOTHING: TimelineResults = {
+const EMPTY_RESULTS: TimelineResults = {
   eventCounts: null,
   lastStep: null,
   comparedBranchId: null,
@@ -26,9 +34,12 @@ const NOTHING: TimelineResults = {
   readings: null,
 };
 
-const BETWEEN_MARKS: Micros = 1_000_000;
-/** Simulated time between updates of the branch comparison during playback. Slow motion shortens it. */
-const WHILE_PLAYING: Micros = 500_000;
+const COUNTS_INTERVAL: Micros = 1_000_000;
+/**
+ * The simulated time between updates of the branch comparison during playback. The interval is
+ * shorter in slow motion.
+ */
+const COMPARISON_INTERVAL: Micros = 500_000;
 
 /** Timeline requests that must wait until the worker has applied a pending intervention. */
 const WAITS_FOR_INTERVENTION: ReadonlySet<TimelineRequest['kind']> = new Set([
@@ -48,18 +59,23 @@ export interface TimeMachineParts {
 
 export class TimeMachine {
   private readonly ports: TimeMachineParts;
-  /** Queue of requests to step to the next or previous event. The first is in flight. */
-  private stepQueue: (TimelineRequest & { kind: 'step' })[] = [];
-  /** Id of the latest request to step to another event. Replies to earlier requests are ignored. */
-  private stepRequestId = 0;
   /**
-   * `countsRequest` is the latest request for the timeline's event counts. `countedUntil` is the time up to which events have been
-   * counted, or Infinity while a reply is pending.
+   * The queue of requests to step to the next or previous event. The first request is in flight.
    */
+  private stepQueue: (TimelineRequest & { kind: 'step' })[] = [];
+  /**
+   * The id of the latest request to step to another event. Replies to earlier requests are ignored.
+   */
+  private stepRequestId = 0;
+  /** The current subscription to the timeline's event counts, or null if there is none. */
   private countsRequest: (TimelineRequest & { kind: 'marks' }) | null = null;
+  /** The time up to which events have been counted, or Infinity while a reply is pending. */
   private countedUntil: Micros = -1;
   private readonly wantedReadings = new WantedReadings();
-  /** The seek that waits for its readings. `results` is set once the worker has replied. */
+  /**
+   * The seek that cannot end until its metrics (readings) have been measured. `results` is set once
+   * the worker has replied.
+   */
   private heldSeek: {
     readonly seek: PendingSeek;
     readonly time: Micros;
@@ -72,7 +88,7 @@ export class TimeMachine {
 
   constructor(parts: TimeMachineParts) {
     this.ports = parts;
-    parts.session.onQueryResult = (found) => this.onQueryResult(found);
+    parts.session.onQueryResult = (result) => this.onQueryResult(result);
     parts.session.mayEndSeek = (seek, time) => this.mayEndSeek(seek, time);
     parts.store.subscribe((now, before) => {
       if (now.run !== before.run) this.reset(isSameExceptInterventions(now.run, before.run));
@@ -82,8 +98,8 @@ export class TimeMachine {
       this.requestReadings(now);
       const moved = now.playhead !== before.playhead;
       // Seeking or resuming playback cancels pending requests to step to another event.
-      const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
-      if (leaves) this.cancelSteps();
+      const hasMovedOn = (moved && parts.session.busy) || (now.playing && !before.playing);
+      if (hasMovedOn) this.cancelSteps();
       if (moved && now.timelineResults?.lastStep?.at === null)
         this.updateResults({ lastStep: null });
       if (now.timelineResults?.comparedBranchId == null) return;
@@ -144,7 +160,7 @@ export class TimeMachine {
 
   private updateResults(results: Partial<TimelineResults>): void {
     this.ports.store.setState({
-      timelineResults: { ...(this.state.timelineResults ?? NOTHING), ...results },
+      timelineResults: { ...(this.state.timelineResults ?? EMPTY_RESULTS), ...results },
     });
   }
 
@@ -173,33 +189,33 @@ export class TimeMachine {
       });
   }
 
-  private onQueryResult(found: RunQueryResult): void {
-    switch (found.kind) {
+  private onQueryResult(result: RunQueryResult): void {
+    switch (result.kind) {
       case 'marks':
-        this.countedUntil = found.completeUntil;
-        this.updateResults({ eventCounts: found });
+        this.countedUntil = result.completeUntil;
+        this.updateResults({ eventCounts: result });
         return;
       case 'step':
-        this.onStepResult(found);
+        this.onStepResult(result);
         return;
       case 'readings': {
-        const { time, values: readings, cases, requests, mechanisms } = found;
+        const { time, values: readings, cases, requests, mechanisms } = result;
         const results = { readings, readingsAt: time, cases, requests, mechanisms };
         if (this.heldSeek?.time === time) this.releaseSeek(results);
         else if (!this.heldSeek) this.updateResults(results);
         return;
       }
       case 'played':
-        this.updateResults({ played: { scenario: this.state.scenario, metrics: found.metrics } });
+        this.updateResults({ played: { scenario: this.state.scenario, metrics: result.metrics } });
         return;
       case 'differ':
-        if (found.branch === this.state.timelineResults?.comparedBranchId)
-          this.updateResults({ comparison: found });
+        if (result.branch === this.state.timelineResults?.comparedBranchId)
+          this.updateResults({ comparison: result });
         return;
       case 'failed':
         this.stepQueue = [];
-        if (found.queryKind === 'readings' && this.heldSeek) this.releaseSeek({ readings: null });
-        if (found.queryKind === 'differ') this.updateResults({ comparedBranchId: null });
+        if (result.queryKind === 'readings' && this.heldSeek) this.releaseSeek({ readings: null });
+        if (result.queryKind === 'differ') this.updateResults({ comparedBranchId: null });
         this.ports.session.showNotice({ key: 'notFetched', parameters: {} });
     }
   }
@@ -207,7 +223,7 @@ export class TimeMachine {
   /** Refreshes the timeline's activity counts: about once a second while playing, immediately when paused. */
   private refreshCounts({ playedUntil, playing, speed }: State): void {
     const pause =
-      playing && this.countedUntil >= 0 ? BETWEEN_MARKS * Math.max(1, speed.multiplier) : 0;
+      playing && this.countedUntil >= 0 ? COUNTS_INTERVAL * Math.max(1, speed.multiplier) : 0;
     // Do not refresh the timeline's counts while a new run is loading, as that would delay its first frame.
     if (
       !this.countsRequest ||
@@ -219,7 +235,11 @@ export class TimeMachine {
     this.ports.session.client.query(this.countsRequest);
   }
 
-  /** Under a caption, a seek ends only with its readings, so that no figure stands beside another moment's picture. */
+  /**
+   * Returns true if the seek may end. While a script shows captions, a seek ends only once the
+   * subscribed metrics have been measured at the target time. Otherwise the map and the metrics
+   * would briefly show different times.
+   */
   private mayEndSeek(seek: PendingSeek, time: Micros): boolean {
     const query = isNarrated(this.state) && this.wantedReadings.queryAt(time);
     if (query && this.heldSeek?.seek !== seek) {
@@ -239,7 +259,10 @@ export class TimeMachine {
     this.heldSeek!.seek.isMeasuring = false;
   }
 
-  /** Nothing refreshes readings that have no subscriber, and a view that opens later would show them as current. */
+  /**
+   * Clears the metric values if nothing subscribes to them. They are no longer refreshed, so a view
+   * that opens later would show stale values as current.
+   */
   private dropUnwatchedReadings(): void {
     if (this.wantedReadings.isEmpty && this.state.timelineResults?.readings)
       this.updateResults({ readings: null });
@@ -247,16 +270,19 @@ export class TimeMachine {
 
   private requestReadings(state: State): void {
     if (this.heldSeek?.seek !== this.ports.session.view.seek) this.heldSeek = null;
-    // Clear the metrics during a seek, or they would appear to belong to the new time. A caption waits with them.
+    // Clear the metrics during a seek, or they would appear to belong to the new time. A script
+    // keeps the old metrics, because its caption also stays until the seek ends.
     if (state.seekStatus !== null && !isNarrated(state)) {
       this.wantedReadings.invalidate();
       if (this.state.timelineResults?.readings) this.updateResults({ readings: null });
       return;
     }
-    // Until a seek ends, the worker would answer for the earlier time that it has reached.
+    // Send no query until the seek has ended. The worker would answer for the earlier time that it
+    // has reached so far.
     if (this.ports.session.busy) return this.wantedReadings.invalidate();
     const { summary, speed, guided } = state;
-    // A script's pace is slow enough for the readings to follow every picture.
+    // Do not throttle the queries during a script. A script plays slowly enough to measure the
+    // metrics on every update.
     const playing = state.playing && guided === null;
     const query = this.wantedReadings.dueQuery({ playhead: summary.time, playing, speed });
     if (query) this.ports.session.client.query(query);
@@ -284,8 +310,8 @@ export class TimeMachine {
     if (requestId !== this.stepRequestId) return;
     const waiting = this.stepQueue.slice(1);
     this.stepQueue = [];
-    const leads = lastStep.at ?? lastStep.fallbackTime;
-    if (leads !== null) this.ports.session.seekAndPause(leads);
+    const target = lastStep.at ?? lastStep.fallbackTime;
+    if (target !== null) this.ports.session.seekAndPause(target);
     this.updateResults({ lastStep });
     this.stepQueue = waiting;
     const [next] = waiting;
@@ -311,8 +337,8 @@ export class TimeMachine {
   private renameBranch(id: number | null, given: string): void {
     const { session, store } = this.ports;
     const { run, playedUntil, branches } = store.getState();
-    const branchNode = branchTree(run, playedUntil, branches).find((one) =>
-      id === null ? one.onScreen : one.branchIds.includes(id),
+    const branchNode = branchTree(run, playedUntil, branches).find((node) =>
+      id === null ? node.onScreen : node.branchIds.includes(id),
     );
     if (!branchNode || !session.checkpoint) return;
     // Only a saved branch can have a name, so save an unsaved run as a branch first.
@@ -330,7 +356,7 @@ export class TimeMachine {
   private compare({ timelineResults, playhead, playing, speed }: State): void {
     const branch = timelineResults && this.branch(timelineResults.comparedBranchId ?? 0);
     const moved = Math.abs(playhead - this.branchComparedAt);
-    const pause = playing ? WHILE_PLAYING * Math.min(1, speed.multiplier) : 0;
+    const pause = playing ? COMPARISON_INTERVAL * Math.min(1, speed.multiplier) : 0;
     if (!branch || moved === 0 || moved < pause) return;
     this.branchComparedAt = playhead;
     this.ports.session.client.query({
@@ -348,7 +374,7 @@ export class TimeMachine {
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
     const { replays, session, store } = this.ports;
     const moved = { ...withoutStop(intervention), at: Math.max(1, intervention.at + by) };
-    const again =
+    const isMovedAgain =
       this.lastMoved &&
       isSameRunPart(this.lastMoved.intervention, intervention) &&
       divergenceTime(this.lastMoved.run, run) === Infinity;
@@ -360,7 +386,7 @@ export class TimeMachine {
     const next = { ...run, interventions };
     replays.replaceRun('run', { run: next, savedTunableSettings }, playhead);
     this.lastMoved = { intervention: moved, run: next };
-    if (again) {
+    if (isMovedAgain) {
       session.setBranches(
         this.state.branches.filter(
           (branch) => branch.name !== null || divergenceTime(branch.run, run) < Infinity,

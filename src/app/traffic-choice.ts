@@ -8,7 +8,10 @@ import type { TrafficLevel } from './state/state.ts';
 import type { Storage } from './state/storage.ts';
 import type { RunReplacer } from './roles.ts';
 
-/** A fresh run of a built-in scenario, with the standard settings, and light traffic unless the user turned it off. */
+/**
+ * Returns a new run of a built-in scenario with the standard settings. A playground run gets light
+ * background traffic, unless the user turned traffic off in this tab.
+ */
 export function playgroundRun(scenario: string, tab: Storage): Run {
   const blank = blankRun(scenario, OPENING_SEED);
   const run = isPlayground(blank) ? { ...blank, settings: STANDARD_SETTINGS } : blank;

@@ -1,4 +1,4 @@
-/** Shows the run that an undo or a redo leads to. Lazy-loaded. */
+/** Loads the version of the run that results from an undo or a redo. This file is lazy-loaded. */
 import type { App } from './state/app.ts';
 import type { RunSession } from './run/session.ts';
 import type { RunOwnership } from './roles.ts';

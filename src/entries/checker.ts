@@ -1,4 +1,7 @@
-/** What the checker worker answers: questions about the current run, and those that products add. */
+/**
+ * Lists the requests that the checker worker handles: the core's requests about the current run,
+ * and those that the optional products add.
+ */
 import { judgeFile } from '../tools/histories/worker/judge-file.ts';
 import type { FileAnswer, FileQuestion } from '../tools/histories/worker/messages.ts';
 import type { RunAnswer, RunQuestion } from '../worker/check/messages.ts';
@@ -12,12 +15,16 @@ interface Exchanges {
 export type ToJudge = Exchanges[keyof Exchanges]['question'];
 export type FromJudge = Exchanges[keyof Exchanges]['answer'];
 
-interface JudgePorts {
+interface CheckerPorts {
   readonly post: (message: FromJudge) => void;
   readonly wallMs: () => number;
 }
 
-export function serveJudge(ports: JudgePorts): (message: ToJudge) => void {
+/**
+ * Returns the checker worker's message handler, which passes each request to the code that answers
+ * it.
+ */
+export function serveJudge(ports: CheckerPorts): (message: ToJudge) => void {
   const checkRun = serveRunChecks(ports);
   return (message) => {
     if (message.kind === 'file') return void judgeFile(message, ports);

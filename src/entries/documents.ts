@@ -1,8 +1,10 @@
 import { essayDocument, figureDocument } from '../course/documents.ts';
 import type { OtherDocument } from '../ui/kit/feature.ts';
 
+/** The pages that load the app's script but do not show the app, such as the essay. */
 export const OTHER_DOCUMENTS: readonly OtherDocument[] = [
-  // The first one that is open starts. If none is, the app starts.
+  // `main.tsx` starts the first document whose `isOpen` returns true. If there is none, it starts
+  // the app.
   essayDocument,
   figureDocument,
 ];

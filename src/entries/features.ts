@@ -1,4 +1,7 @@
-/** The features of the page. A feature is named after the folder of its record. */
+/**
+ * Lists the app's features, which contribute its pages, panels, tabs and shortcuts. Each feature is
+ * named after the folder that holds its `feature.ts`.
+ */
 import { feature as ask } from '../course/ask/feature.ts';
 import { feature as code } from '../tools/code/feature.ts';
 import { feature as compare } from '../playground/compare/feature.ts';
@@ -28,7 +31,7 @@ import { feature as whatIf } from '../playground/what-if/feature.ts';
 import { feature as whiteboard } from '../whiteboard/feature.ts';
 import type { Feature } from '../ui/kit/feature.ts';
 
-/** Menus, tabs and lists of keys follow this order. */
+/** All features, by name. Menus, tabs and lists of shortcuts are shown in this order. */
 export const FEATURE_BY_NAME: Readonly<Record<string, Feature>> = {
   playground,
   whiteboard,

@@ -3,9 +3,9 @@ import { LESSONS } from '../course/content/lessons/index.ts';
 import { STORIES } from '../course/content/stories/index.ts';
 import type { Lesson } from '../formats/lesson/types.ts';
 
-/** The lessons whose steps have short addresses, such as `#pending-4`. */
+/** The lessons whose steps have short URLs, such as `#pending-4`. */
 export const ADDRESSED_LESSONS: readonly Lesson[] = [
-  // Their ids must differ.
+  // The ids must be unique across these lists.
   ...LESSONS,
   ...CLASSIC_SCENES,
   ...STORIES,

@@ -1,4 +1,8 @@
-/** What products remember about the user, apart from My work. Export everything saves each record under its field. */
+/**
+ * Lists the progress that the optional products store about the user, apart from the items of My
+ * work. The "Export everything" command saves each record in the exported file under the record's
+ * `field`.
+ */
 import { marksIn, mergeMarks } from '../course/path/backup.ts';
 import { mergePracticeRecord, practiceRecordIn } from '../course/lesson/practice-record.ts';
 import type { Storage } from '../app/state/storage.ts';
@@ -6,7 +10,7 @@ import type { Storage } from '../app/state/storage.ts';
 interface ProgressRecord {
   readonly field: string;
   readonly read: (storage: Storage) => object;
-  /** Adds what a file holds, which may be missing or damaged. */
+  /** Merges a record from an imported file into storage. `saved` may be missing or damaged. */
   readonly merge: (storage: Storage, saved: unknown) => void;
 }
 

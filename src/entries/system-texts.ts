@@ -1,9 +1,13 @@
-/** The texts of the built-in systems, which are downloaded one system and one language at a time. */
+/**
+ * Loads the texts of the built-in systems. They are downloaded one system and one language at a
+ * time.
+ */
 import { loadText } from '../course/content/systems/load-text.ts';
 import type { Language, SystemText } from '../engine/internal.ts';
 
 const LOADERS: readonly ((name: string, language: Language) => Promise<SystemText>)[] = [
-  // Each loader rejects the name of a system that is not its own.
+  // Each loader must reject if it does not know the system's name, because the first loader to
+  // succeed is used.
   loadText,
 ];
 

@@ -2,5 +2,8 @@
 import '../course/content/systems/index.ts';
 import { completeRegistration } from '../engine/internal.ts';
 
-/** The scenarios of the playground and of the systems, in the order in which links number them. */
+/**
+ * The built-in scenarios of the playground and of the systems. Share links refer to a scenario by
+ * its index, so the order must not change.
+ */
 export const BUILT_IN = completeRegistration();

@@ -1,4 +1,7 @@
-/** The tasks that the page can run in a background worker. Each name leads to the loader of the task's code. */
+/**
+ * Lists the tasks that the page can run in a background worker. Each task's name maps to the
+ * function that loads the task's code.
+ */
 import { CORE_TASK_LOADERS } from '../worker/tasks/task-loaders.ts';
 import type { TasksOf } from '../worker/tasks/task-loaders.ts';
 import { COURSE_TASK_LOADERS } from '../course/task-loaders.ts';

@@ -1,4 +1,8 @@
-/** Enforces read-only share links: the recipient can play the run and compare modes, but cannot change the run. */
+/**
+ * Rejects actions that would change the run while the run is locked. A read-only share link locks
+ * the run: the recipient can play it and compare modes, but cannot change it. A lesson also locks
+ * the run outside its exercises.
+ */
 import type { Actions } from '../state/state.ts';
 import { isActionAwaited, isInputLocked } from '../player/guided.ts';
 import type { App } from '../state/app.ts';
@@ -8,7 +12,10 @@ interface Parts extends Pick<App, 'store'> {
   readonly session: Pick<RunSession, 'showNotice'>;
 }
 
-/** These are offered to the player before they are applied. */
+/**
+ * The actions that add an intervention. A lesson's prompt may be waiting for such an action, so
+ * they are allowed while a prompt is open.
+ */
 const INTERVENING: ReadonlySet<string> = new Set<keyof Actions>([
   'cut',
   'heal',
@@ -32,8 +39,13 @@ const OTHER_CHANGES: readonly (keyof Actions)[] = [
   'setTraffic',
 ];
 
+/** The names of all actions that change the run. */
 export const CHANGING: ReadonlySet<string> = new Set([...INTERVENING, ...OTHER_CHANGES]);
 
+/**
+ * Wraps `actions` so that, while the run is locked, an action that would change the run shows a
+ * notice instead.
+ */
 export function withLockGuard({ store, session }: Parts, actions: Actions): Actions {
   const isLocked = (name: string): boolean => {
     const state = store.getState();
@@ -41,9 +53,9 @@ export function withLockGuard({ store, session }: Parts, actions: Actions): Acti
     return state.lock !== 'none' || (isInputLocked(state) && !answersPrompt);
   };
   const refuse = () => session.showNotice({ key: 'locked', parameters: {} });
-  const guard = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
+  const guard = ([name, action]: [string, (...args: unknown[]) => unknown]) => [
     name,
-    CHANGING.has(name) ? (...all: unknown[]) => (isLocked(name) ? refuse() : act(...all)) : act,
+    CHANGING.has(name) ? (...args: unknown[]) => (isLocked(name) ? refuse() : action(...args)) : action,
   ];
   return Object.fromEntries(Object.entries(actions).map(guard)) as Actions;
 }

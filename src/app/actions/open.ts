@@ -1,4 +1,4 @@
-/** Actions that open another run, or share this one. */
+/** Actions that open another run, or create a share link for the current run. */
 import { protocolSourcesIn } from '../../engine/internal.ts';
 import type { ShareLinkOptions, ShareLinkResult, Actions } from '../state/state.ts';
 import type { LazyCodeLoader } from '../lazy-code-loader.ts';
@@ -26,7 +26,8 @@ export function openActions(app: Parts) {
   return {
     openScenario: (scenario) => {
       if (typeof scenario === 'string') opener.openScenario(scenario);
-      // The topology editor does not show a file's code, so that is held back here.
+      // The scenario contains a user's protocol code, which the topology editor does not show. Open
+      // the scenario as a file, so that the user is asked before the code runs.
       else if (protocolSourcesIn(scenario).length > 0)
         app.actions.openFile(JSON.stringify(scenario));
       else opener.openScenario(scenario.name, { scenario, settings: [] });
@@ -41,6 +42,7 @@ export function openActions(app: Parts) {
       ports.address.pushEntry?.();
       app.receivedAddress.release();
       if (kind === 'step') return;
+      // Record what is on screen now, so that closing whatever opens next returns here.
       const { page, panel, origin, ownRunId } = state;
       const fragment = ownRunId === null && !inOpening(state) ? ports.address.read() : '';
       const outer = origin && { ...origin, outer: null };
@@ -61,7 +63,7 @@ export function openActions(app: Parts) {
     skipOpening: () => opener.showOwn(),
     startOpening: () => opener.startOpening(app.prefersReducedMotion),
     startOpeningHopByHop: () => opener.startOpening(true),
-    openLink: (...given) => lazyCode.whenLoaded((code) => code.openLink(app, ...given)),
+    openLink: (...args) => lazyCode.whenLoaded((code) => code.openLink(app, ...args)),
     openFile: (text) => lazyCode.whenLoaded((code) => code.openAndPlay(app, code.openText(text))),
     openTextFile: async (file) => {
       const code = await lazyCode.fetch();

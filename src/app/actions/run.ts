@@ -61,7 +61,8 @@ export function runActions(app: Parts) {
       if (page !== null || ownRunId !== null) app.actions.pushHistoryEntry();
       app.ownRun.switchTo(null, () => {
         if (page !== null) store.setState({ panel: null });
-        // A lesson that waited behind the page would take its own run back.
+        // Stop a lesson that is paused behind the open page. Otherwise the lesson would resume and
+        // replace the new run with its own.
         if (page !== null && inLesson({ guided })) opener.leaveScript();
         if (protocolSourceOf(run) === undefined) store.setState({ codeEditor: null });
         const branches = ownRunId === null ? undefined : [];

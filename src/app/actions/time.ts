@@ -14,7 +14,10 @@ interface Parts extends TimeMachineParts, Pick<App, 'player'> {
   isDrawingCut: boolean;
 }
 
-/** A view makes these requests only once, so they must outlast a change of run. */
+/**
+ * The kinds of request that start or end a subscription. A component sends such a request only
+ * once, so it must be handled even if the run is replaced while the lazy-loaded code downloads.
+ */
 const SUBSCRIPTIONS: ReadonlySet<TimelineRequest['kind']> = new Set([
   'readings',
   'marks',
@@ -26,7 +29,8 @@ export function timeActions(app: Parts) {
   let timeMachine: TimeMachine | undefined;
   return {
     play: (playing) => {
-      // If the opening has rewound to show a violation, Play first returns to the time before the rewind.
+      // If the opening (the introductory script) has rewound to show a violation, Play first
+      // returns to the time before the rewind.
       const resumesOpening = playing && inOpening(store.getState());
       if (!resumesOpening || !leaveMoment(store, session)) store.setState({ playing });
     },

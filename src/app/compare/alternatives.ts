@@ -6,6 +6,7 @@ import { unswitched } from '../run/main-service.ts';
 import { switched } from '../run/tuning.ts';
 import type { Switched } from '../state/state.ts';
 
+/** The current run, converted to another consistency mode. */
 export interface Alternative {
   readonly mode: Mode;
   readonly run: Run;
@@ -19,39 +20,50 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedMode: Mode | null;
 }
 
-/** A service with settings for a longest chain is compared with that chain instead of AP. */
+/**
+ * The modes to compare for a service that has longest-chain (Nakamoto) settings. Such a service is
+ * compared with that mode instead of AP.
+ */
 const CHAIN_MODES: readonly Mode[] = ['cp', 'longest-chain'];
 
-/** The displayed service, or null if `run` is invalid or cannot be replayed in another mode. */
-function serviceOf(run: Run, shown: AlternativesOrigin['focus']): Focus | null {
+/**
+ * Returns the displayed service, or null if `run` is invalid or cannot be replayed in another mode.
+ */
+function comparableServiceOf(run: Run, shown: AlternativesOrigin['focus']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
   const focus = focusOf(withFocus(resolved.value, shown));
   // A run that scripts a mode switch or a Raft leadership transfer cannot be meaningfully replayed in another mode.
   const isSwitched = resolved.value.timeline.some(
-    (one) => (one.kind === 'switch' || one.kind === 'transfer') && one.service === focus.service,
+    (intervention) => (intervention.kind === 'switch' || intervention.kind === 'transfer') && intervention.service === focus.service,
   );
   return isSwitched ? null : focus;
 }
 
-/** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */
+/**
+ * Converts the current run to each of the other consistency modes. Each conversion is done on first
+ * use and cached, since validating a run takes milliseconds.
+ */
 export class Alternatives {
   private origin: AlternativesOrigin;
-  /** The modes to compare this run with; the dashboard charts the first one. Empty if the run cannot be compared. */
+  /**
+   * The modes to compare this run with. The dashboard charts the first mode. The list is empty if
+   * the run cannot be compared.
+   */
   private readonly modes: readonly Mode[];
   private readonly cacheByRank = new Map<number, Alternative | null>();
 
   constructor(origin: AlternativesOrigin) {
     this.origin = origin;
-    const service = serviceOf(origin.run, origin.focus);
-    const now = origin.switchedMode ?? service?.settings.mode;
+    const service = comparableServiceOf(origin.run, origin.focus);
+    const currentMode = origin.switchedMode ?? service?.settings.mode;
     // True if the Raft leader replicates its log only at intervals. Such a run is not compared with other modes,
     // because they replicate immediately and the comparison would be unfair.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
     const modes = service?.settings.nakamoto ? CHAIN_MODES : MODES;
     this.modes =
       service && !service.isFlow && !service.hasFrontServices && !isBatched
-        ? modes.filter((mode) => mode !== now)
+        ? modes.filter((mode) => mode !== currentMode)
         : [];
   }
 
@@ -68,8 +80,8 @@ export class Alternatives {
     if (!isSameExceptInterventions(origin.run, run)) return new Alternatives(origin);
     this.origin = origin;
     const { interventions } = unswitched(origin.run);
-    for (const [rank, one] of this.cacheByRank)
-      this.cacheByRank.set(rank, one && { mode: one.mode, run: { ...one.run, interventions } });
+    for (const [rank, cached] of this.cacheByRank)
+      this.cacheByRank.set(rank, cached && { mode: cached.mode, run: { ...cached.run, interventions } });
     return this;
   }
 
@@ -83,6 +95,6 @@ export class Alternatives {
     if (!mode) return null;
     const { savedTunableSettings, focus } = this.origin;
     const { run } = switched(this.origin.run, mode, savedTunableSettings, focus ?? undefined);
-    return serviceOf(run, focus)?.settings.mode === mode ? { mode, run } : null;
+    return comparableServiceOf(run, focus)?.settings.mode === mode ? { mode, run } : null;
   }
 }

@@ -6,7 +6,10 @@ import { initialSummary } from '../run/initial.ts';
 import { mainServiceOf } from '../run/main-service.ts';
 import type { State } from '../state/state.ts';
 
-/** The mode that the main service has switched to by `playhead`, or null if it is still in its starting mode. */
+/**
+ * Returns the mode that the main service has switched to by `playhead`, or null if the service is
+ * still in its starting mode.
+ */
 function switchedModeAt(run: Run, scenario: Scenario, playhead: Micros): State['mode'] | null {
   const { id, settings } = mainServiceOf(scenario);
   const interventions = playedInterventions(scenario, run)

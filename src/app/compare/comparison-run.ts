@@ -1,4 +1,10 @@
-/** A side-by-side run, exposed to components as its own `App`. It follows the main run's playhead. */
+/**
+ * One run of the side-by-side comparison. The run has its own worker and store and implements
+ * `App`, so the components that draw the main run can draw this run too.
+ *
+ * The store holds the fields in `PER_RUN_FIELDS` separately, and copies all other fields from the main store.
+ * The run has no clock: on every animation frame it requests the frame at the main run's playhead.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, isSameRun } from '../../engine/internal.ts';
@@ -20,7 +26,7 @@ import { WantedReadings } from '../run/wanted-readings.ts';
 import type { Actions, State, Switched, TimelineResults } from '../state/state.ts';
 
 /** The state fields that each side-by-side run holds separately. All other fields are copied from the main store. */
-const OWN = [
+const PER_RUN_FIELDS = [
   'run',
   'scenario',
   'mode',
@@ -40,7 +46,7 @@ const OWN = [
   'fatalError',
 ] as const satisfies readonly (keyof State)[];
 
-type Own = Pick<State, (typeof OWN)[number]>;
+type PerRunState = Pick<State, (typeof PER_RUN_FIELDS)[number]>;
 
 const NOTHING_MEASURED: Pick<TimelineResults, 'readings' | 'cases' | 'requests' | 'mechanisms'> = {
   readings: null,
@@ -51,8 +57,8 @@ const NOTHING_MEASURED: Pick<TimelineResults, 'readings' | 'cases' | 'requests' 
 /** A seek that takes longer than this shows a progress indicator. */
 const SLOW_SEEK_MS = 300;
 
-function ownOf(state: State): Own {
-  return Object.fromEntries(OWN.map((key) => [key, state[key]])) as Own;
+function perRunStateOf(state: State): PerRunState {
+  return Object.fromEntries(PER_RUN_FIELDS.map((key) => [key, state[key]])) as PerRunState;
 }
 
 export interface ComparisonRunPorts {
@@ -74,13 +80,17 @@ export class ComparisonRun implements App {
   private readonly ports: ComparisonRunPorts;
   private readonly view: RunView;
   readonly wantedReadings = new WantedReadings();
+  /** The latest metric values from the worker, which may not be on screen yet. */
   private latestMeasured = NOTHING_MEASURED;
-  /** What is on screen. */
+  /** The metric values that are on screen. */
   private measured = NOTHING_MEASURED;
-  /** Time of the last frame shown for the current run; -1 if none yet. */
+  /**
+   * The simulated time of the last frame shown for the current run, or -1 if no frame has been
+   * shown yet.
+   */
   private lastFrameTime: Micros = -1;
   private seekMs = 0;
-  /** True if the run crashed. It then does nothing until it is replaced. */
+  /** True if the run crashed. A crashed run does nothing until `show` replaces it. */
   failed = false;
   private onInterventionResult: ((checkpoint: RunCheckpoint | null) => void) | null = null;
 
@@ -99,9 +109,9 @@ export class ComparisonRun implements App {
       violationMoment: null,
       branches: [],
     };
-    const here = mainApp.store.getState();
+    const mainState = mainApp.store.getState();
     this.store = createStore<State>(() => ({
-      ...here,
+      ...mainState,
       ...closed,
       ...this.initialState(run),
       savedTunableSettings,
@@ -120,15 +130,16 @@ export class ComparisonRun implements App {
         this.requestReadings();
       },
       // A side-by-side run is only ever queried for metrics, so ignore other kinds of result.
-      onQueryResult: (found) => {
-        if (found.kind !== 'readings') return;
+      onQueryResult: (result) => {
+        if (result.kind !== 'readings') return;
         this.latestMeasured = {
-          readings: found.values,
-          cases: found.cases,
-          requests: found.requests,
-          mechanisms: found.mechanisms,
+          readings: result.values,
+          cases: result.cases,
+          requests: result.requests,
+          mechanisms: result.mechanisms,
         };
-        // During playback they come with this run's next turn.
+        // When paused, show the results at once. During playback, `ComparisonRuns` shows each run's
+        // results in a separate animation frame.
         if (!mainApp.store.getState().playing) this.showResults();
       },
       onIntervened: (result) => this.handleIntervened(result),
@@ -136,10 +147,11 @@ export class ComparisonRun implements App {
       onRunFailed: (detail) => this.fail('runFailed', detail),
       onFatalError: (key, detail) => this.fail(key, detail),
     });
-    this.view.client.setFocus(here.scenario.shown ?? null);
+    this.view.client.setFocus(mainState.scenario.shown ?? null);
     this.view.startSeek(null, true);
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
-    // All runs count the same window, so an anomaly of the user's in any of them widens it.
+    // All runs measure the same time window. So if an anomaly in one of the user's own requests
+    // calls for measuring the whole run, switch all runs.
     this.store.subscribe((now, before) => {
       if (!now.showWholeRun && wantsWholeRun(now, before))
         mainApp.store.setState({ showWholeRun: true });
@@ -167,7 +179,7 @@ export class ComparisonRun implements App {
 
   readonly frame: App['frame'] = () => this.view.frames.latest;
   readonly onFrame: App['onFrame'] = (listener) => this.view.frames.subscribe(listener);
-  readonly openReplays: App['openReplays'] = (...given) => this.view.client.openReplays(...given);
+  readonly openReplays: App['openReplays'] = (...args) => this.view.client.openReplays(...args);
   readonly comparedApps: App['comparedApps'] = () => [];
 
   /** True if the run has not reached the playhead or has pending interventions. */
@@ -206,9 +218,9 @@ export class ComparisonRun implements App {
   private initialState(run: Run): Partial<State> {
     const { ports } = this;
     const { scenario } = ports.mainApp.store.getState();
-    const known = atRest(run, scenario, ports.playhead());
+    const placeholder = atRest(run, scenario, ports.playhead());
     return {
-      ...known,
+      ...placeholder,
       run,
       seekStatus: 'blank',
       simulatedUntil: 0,
@@ -218,7 +230,10 @@ export class ComparisonRun implements App {
     };
   }
 
-  /** Applies an intervention (null repairs all faults). `onResult` gets the new checkpoint, or null if unchanged. */
+  /**
+   * Applies an intervention, or repairs all faults if `intervention` is null. Calls `onResult` with
+   * the new checkpoint, or with null if the run did not change.
+   */
   intervene(
     intervention: UntimedIntervention | null,
     onResult: (checkpoint: RunCheckpoint | null) => void,
@@ -239,7 +254,9 @@ export class ComparisonRun implements App {
     this.ports.mainApp.store.setState({ notice: { key: 'workerReplaced', parameters: {} } });
   }
 
-  /** Call once per animation frame to follow the playhead. */
+  /**
+   * Requests the frame and the metrics at the main run's playhead. Call once per animation frame.
+   */
   tick(elapsedMs: number, slowdown: number): void {
     if (this.failed) return;
     this.view.client.slowdown = slowdown;
@@ -261,26 +278,26 @@ export class ComparisonRun implements App {
   }
 
   /** Shows this run's latest results. A newly loaded run has none until its first frame arrives. */
-  showResults(held: Partial<State> = {}): void {
+  showResults(deferredState: Partial<State> = {}): void {
     this.measured = this.latestMeasured;
-    this.publish({ ...held, ...this.view.takeUpdates() });
+    this.publish({ ...deferredState, ...this.view.takeUpdates() });
   }
 
   /** Copies the main store's state, and `results`, into this run's store. */
   publish(results: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
-    const page = this.ports.mainApp.store.getState();
-    const before = ownOf(store.getState());
+    const mainState = this.ports.mainApp.store.getState();
+    const before = perRunStateOf(store.getState());
     // True unless the user has rewound and playback has yet to catch up.
-    const back = page.playheadBeforeRewind === null || page.playhead >= page.playheadBeforeRewind;
+    const hasCaughtUp = mainState.playheadBeforeRewind === null || mainState.playhead >= mainState.playheadBeforeRewind;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.seekStatus === 'blank';
     store.setState({
-      ...page,
+      ...mainState,
       ...before,
       ...results,
-      timelineResults: page.timelineResults && { ...page.timelineResults, ...this.measured },
-      violationMoment: back ? null : before.violationMoment,
+      timelineResults: mainState.timelineResults && { ...mainState.timelineResults, ...this.measured },
+      violationMoment: hasCaughtUp ? null : before.violationMoment,
       simulatedUntil: view.simulatedUntil,
       seekStatus: blank ? 'blank' : replaying,
     });

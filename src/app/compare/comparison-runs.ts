@@ -1,4 +1,10 @@
-/** Manages side-by-side runs, which share their interventions and a playhead that waits for the slowest run. */
+/**
+ * Manages the runs that are shown side by side with the main run.
+ *
+ * All runs have the same scenario, but each has its own mode and service settings. A change to the
+ * main run's interventions, seed or shared settings is copied to the other runs. The runs share one
+ * playhead, which waits for the slowest run.
+ */
 import { isSameRun } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
@@ -23,8 +29,12 @@ export interface ComparisonRunsPorts {
   readonly isRunnable: (run: Run) => boolean;
 }
 
-/** What changes as a run plays. A compared run takes these over in its own turn, so that it is drawn once for each. */
-const WITH_CLOCK = new Set<keyof State>([
+/**
+ * The state fields that change continually during playback. A change to only these fields is not
+ * copied to the compared runs at once. Each run copies them when it next shows its results, so that
+ * it renders once per update instead of twice.
+ */
+const PLAYBACK_FIELDS = new Set<keyof State>([
   'playhead',
   'playedUntil',
   'summary',
@@ -38,7 +48,7 @@ const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
   a !== null && b !== null ? Math.min(a, b) : (a ?? b);
 
 /** Merges two runs' upcoming activity, so that automatic playback speed suits the busier run. */
-const combineOutlooks = (a: Lookahead, b: Lookahead): Lookahead => ({
+const combineLookaheads = (a: Lookahead, b: Lookahead): Lookahead => ({
   until: Math.min(a.until, b.until),
   userOperationOpen: a.userOperationOpen || b.userOperationOpen,
   userMessageInFlight: a.userMessageInFlight || b.userMessageInFlight,
@@ -50,8 +60,9 @@ export class ComparisonRuns {
   private readonly ports: ComparisonRunsPorts;
   private compared: readonly ComparisonRun[] = [];
   /**
-   * The runs that show their results in the next animation frames, one in each; null is the main run's frame. Drawing
-   * them all in one frame would make a long task.
+   * The queue of runs that still have to show their results, one run per animation frame. A null
+   * entry reserves a frame for the main run. Rendering all runs in one frame would block the main
+   * thread for too long.
    */
   private turns: (ComparisonRun | null)[] = [];
 
@@ -67,12 +78,12 @@ export class ComparisonRuns {
   }
 
   /** Sets the compared runs. Ignores runs whose scenario differs from the main run's. */
-  show(systems: readonly Switched[]): void {
+  show(runs: readonly Switched[]): void {
     const { mainApp } = this.ports;
-    const here = mainApp.store.getState();
-    const { engineRevision } = here.run;
-    const wanted = (!inOpening(here) ? systems : [])
-      .filter(({ run }) => hasSameScenario(run, here.run))
+    const mainState = mainApp.store.getState();
+    const { engineRevision } = mainState.run;
+    const wanted = (!inOpening(mainState) ? runs : [])
+      .filter(({ run }) => hasSameScenario(run, mainState.run))
       .slice(0, COMPARED_MAX)
       .map(({ run, savedTunableSettings }) => ({
         run: { ...run, engineRevision },
@@ -81,10 +92,10 @@ export class ComparisonRuns {
     const before = this.compared;
     for (const compared of before.slice(wanted.length)) compared.stop();
     this.turns = [];
-    this.compared = wanted.map((system, i) => {
-      const known = before[i];
-      if (known && !isSameRun(known.run, system.run)) known.show(system);
-      return known ?? this.open(system);
+    this.compared = wanted.map((wantedRun, i) => {
+      const existing = before[i];
+      if (existing && !isSameRun(existing.run, wantedRun.run)) existing.show(wantedRun);
+      return existing ?? this.open(wantedRun);
     });
     this.publishRuns();
   }
@@ -94,28 +105,34 @@ export class ComparisonRuns {
       isComparedRunBehind: this.compared.some((compared) => compared.isBehind),
       mergeLookahead: (own) =>
         this.compared.reduce(
-          (all, { lookahead }) => (lookahead ? combineOutlooks(all, lookahead) : all),
+          (all, { lookahead }) => (lookahead ? combineLookaheads(all, lookahead) : all),
           own,
         ),
     };
   }
 
-  /** Call once per animation frame, after the main run has moved the playhead. */
+  /**
+   * Advances the compared runs. Call once per animation frame, after the main run has moved the
+   * playhead.
+   */
   tick(elapsedMs: number, slowdown: number): void {
     for (const compared of this.compared) compared.tick(elapsedMs, slowdown);
     this.turns.shift()?.showResults();
   }
 
-  /** Lists the side-by-side runs in which this client awaits a reply, by 1-based position, e.g. "1 3". */
+  /**
+   * Lists the runs in which `client` is waiting for a reply. The result holds 1-based positions
+   * separated by spaces, such as "1 3", and the main run is 1.
+   */
   runsAwaitingReply(client: string): string {
     if (this.compared.length === 0) return '';
     const isOpen = ({ store }: App): boolean =>
       store.getState().summary.phones.some((phone) => phone.client === client && isWaiting(phone));
-    const systems = [
+    const apps = [
       this.ports.mainApp,
       ...this.compared.map((compared) => (compared.failed ? null : compared)),
     ];
-    return systems.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
+    return apps.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
   }
 
   get isWaiting(): boolean {
@@ -127,8 +144,12 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tries on the side-by-side runs an intervention that had no effect on the main run. If it affects any run, all runs
-   * get it; if not, calls `otherwise`. Returns false for a client request, or if no runs are being compared.
+   * Tries an intervention that had no effect on the main run on each side-by-side run in turn. If
+   * the intervention affects one of them, it is added to all runs. If it affects none, `otherwise`
+   * is called.
+   *
+   * Returns false, and tries nothing, if the intervention is a client request or no runs are being
+   * compared.
    */
   tryIntervention(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;
@@ -185,7 +206,7 @@ export class ComparisonRuns {
       return;
     }
     if (now.run !== before.run) this.follow(before.run, now.run);
-    const isClockOnly = keysOf(now).every((key) => now[key] === before[key] || WITH_CLOCK.has(key));
+    const isClockOnly = keysOf(now).every((key) => now[key] === before[key] || PLAYBACK_FIELDS.has(key));
     for (const compared of this.compared) {
       // Only one panel is open at a time across all runs.
       if (now.panel !== null && now.panel !== before.panel)
@@ -208,7 +229,10 @@ export class ComparisonRuns {
     if (changed) this.publishRuns();
   }
 
-  /** Builds a compared run's actions. Mode, setting and panel changes affect that run; all else goes to the main run. */
+  /**
+   * Builds a compared run's actions. Changes of mode, settings and panel affect only that run. All
+   * other actions go to the main run.
+   */
   private actionsOf(compared: ComparisonRun): Actions {
     const { actions } = this.ports.mainApp;
     const change = (next: Switched): void => {
@@ -226,7 +250,8 @@ export class ComparisonRuns {
     };
     return {
       ...actions,
-      // Allowed even from a read-only share link, whose recipient may still choose which modes to compare.
+      // Changing the mode is allowed even with a read-only share link, whose recipient may still
+      // choose which modes to compare.
       setMode: (mode) => {
         const { run, savedTunableSettings, scenario } = compared.store.getState();
         change(switched(run, mode, savedTunableSettings, scenario.shown));
@@ -257,7 +282,7 @@ export class ComparisonRuns {
       },
       /** Abandons a slow seek by removing this run from the comparison. */
       cancelLoad: () => {
-        const others = this.compared.filter((one) => one !== compared);
+        const others = this.compared.filter((other) => other !== compared);
         actions.compare(others.map(({ store }) => store.getState()));
       },
       leaveViolationMoment: () => {

@@ -16,20 +16,30 @@ interface Battery {
 
 /** The battery level that counts as low: the default threshold of Chrome's Energy Saver. */
 const LOW_BATTERY = 0.2;
-/** Frames slower than this mean an overloaded device. It is midway between 60 fps (17 ms) and 30 fps (33 ms). */
+/**
+ * An average frame time above this value means that the device is overloaded. The value is midway
+ * between 60 fps (17 ms) and 30 fps (33 ms).
+ */
 const SLOW_FRAME_MS = 25;
-/** Weight of each frame in the moving average of frame time. */
+/** The weight of each frame in the moving average of the frame time. */
 const WEIGHT = 0.1;
-/** A frame that takes longer than this has missed two refreshes of the screen, which shows as a jerk. */
-const JERK_MS = 40;
-/** Jerks are counted over about this long, and this many are more than a cut or a mode switch causes. */
-const JERKS_OVER_MS = 3000;
-const MOST_JERKS = 4;
+/**
+ * A frame that takes longer than this has missed two screen refreshes, and counts as a visible
+ * stutter.
+ */
+const STUTTER_MS = 40;
+/** The time constant with which the count of recent stutters decays. */
+const STUTTER_DECAY_MS = 3000;
+/**
+ * The highest count of recent stutters that is still normal. A single cut or mode switch causes
+ * fewer.
+ */
+const MAX_STUTTERS = 4;
 /**
  * Requirements for one background simulation (first row) or two (second row). `light` and `heavy` are the CPU cores
  * needed at each traffic level. `operations` is the longest history allowed, at about 1 KB per operation.
  */
-const NEEDS = [
+const REQUIREMENTS = [
   { light: 1, heavy: 2, operations: 70_000 },
   { light: 2, heavy: 4, operations: 35_000 },
 ] as const;
@@ -38,8 +48,8 @@ export class PowerBudget {
   private readonly device: NavigatorWithPower;
   private battery: Battery | null = null;
   /**
-   * Moving average of the frame time. It starts high, to hold off background simulations until the battery status is
-   * known.
+   * The moving average of the frame time. The initial value is high, to hold off background
+   * simulations until the battery status is known.
    */
   private averageFrameMs = 2 * SLOW_FRAME_MS;
   private recentJerks = 0;
@@ -51,20 +61,26 @@ export class PowerBudget {
 
   recordFrame(elapsedMs: number): void {
     this.averageFrameMs += (elapsedMs - this.averageFrameMs) * WEIGHT;
-    this.recentJerks *= Math.exp(-elapsedMs / JERKS_OVER_MS);
-    if (elapsedMs > JERK_MS) this.recentJerks += 1;
+    this.recentJerks *= Math.exp(-elapsedMs / STUTTER_DECAY_MS);
+    if (elapsedMs > STUTTER_MS) this.recentJerks += 1;
   }
 
-  /** How many background runs the device can afford. `rate` is in operations per simulated second. */
+  /**
+   * Returns how many background runs the device can afford. `operations` is the length of the
+   * history, and `rate` is in operations per simulated second.
+   */
   affordableRuns(operations: number, rate: number): number {
     if (this.isSavingPower) return 0;
     const traffic = rate > HEAVY_RATE ? 'heavy' : 'light';
     const cores = this.device.hardwareConcurrency;
-    return NEEDS.filter((needs) => cores >= needs[traffic] && operations <= needs.operations)
+    return REQUIREMENTS.filter((needs) => cores >= needs[traffic] && operations <= needs.operations)
       .length;
   }
 
-  /** The page, its compositor and the run on screen each keep a core busy. */
+  /**
+   * True if the device has no core to spare. The main thread, the compositor and the displayed
+   * run's worker each keep one core busy.
+   */
   get hasFewCores(): boolean {
     return this.device.hardwareConcurrency < 4;
   }
@@ -80,9 +96,9 @@ export class PowerBudget {
     return this.averageFrameMs > SLOW_FRAME_MS;
   }
 
-  /** True while long frames keep coming, even if the frames between them are quick. */
+  /** True while long frames occur repeatedly, even if the frames between them are quick. */
   get isJerky(): boolean {
-    return this.recentJerks > MOST_JERKS;
+    return this.recentJerks > MAX_STUTTERS;
   }
 
   private async askBattery(): Promise<void> {

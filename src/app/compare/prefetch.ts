@@ -1,6 +1,14 @@
 /**
- * Simulates the current run in the other consistency modes in background workers, so that switching mode is instant.
- * The dashboard also plots one of these modes for comparison. The other gives way to the state's `expectedRun`.
+ * Simulates the current run in the other consistency modes in background workers, so that switching
+ * mode is instant.
+ *
+ * Up to two background runs follow the playhead, as many as `PowerBudget` allows. The first is the
+ * mode that the dashboard compares with the current mode. The second is a further mode. While the
+ * pointer or the focus is on a control that would replay the run, the second worker simulates that
+ * replay (`State.expectedRun`) instead.
+ *
+ * When the session loads a run that a background worker already has, the two workers swap roles:
+ * the background worker's run is displayed, and the displayed run's worker moves to the background.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, SECOND } from '../../engine/internal.ts';
@@ -18,19 +26,34 @@ import type { NavigatorWithPower } from './power-budget.ts';
 import { inOpening, inLesson } from '../player/guided.ts';
 
 /** Other modes are prefetched only if a replay takes at least this long, or if the dashboard charts them. */
-const WORTH_MS = 200;
-/** Roughly how many operations to send to the main thread at a time. More would delay a frame. */
-const PART_OPERATIONS = 2500;
-/** A run that is not charted need only stay near the playhead, so it sends this many times fewer summaries. */
+const MIN_REPLAY_MS = 200;
+/**
+ * The approximate number of operations that a background worker sends to the main thread at a time.
+ * A larger batch would delay a frame.
+ */
+const BATCH_OPERATIONS = 2500;
+/**
+ * The factor by which a background run sends summaries less often if the dashboard does not show
+ * it. Such a run only needs to stay near the playhead.
+ */
 const UNDRAWN_SLOWDOWN = 3;
-/** After a switch to a prefetched run, leave one frame free to draw it and another to rasterize it. */
+/**
+ * The number of animation frames to skip after a switch to a prefetched run: one to draw the run
+ * and one to rasterize it.
+ */
 const PAINT_FRAMES = 2;
 /** The delay before trying again to prefetch a run, after the code that it needs failed to download. */
 const RETRY_MS = 10_000;
-/** A mouse that stays on a control for less than this is only passing. */
+/**
+ * How long the pointer must stay on a control before the control's replay is prefetched. A shorter
+ * hover is probably accidental.
+ */
 const DWELL_MS = 100;
 
-/** True if one run is on screen, with no opening and no fatal error. Only then are other modes prefetched. */
+/**
+ * True if a single run is on screen, the opening (the introductory script) is not playing, and
+ * there is no fatal error. Other modes are prefetched only then.
+ */
 const isOneRun = ({ guided, comparedRuns, fatalError }: State): boolean =>
   !inOpening({ guided }) && comparedRuns.length === 0 && fatalError === null;
 
@@ -38,14 +61,14 @@ const isOneRun = ({ guided, comparedRuns, fatalError }: State): boolean =>
  * True if the dashboard also charts the run in another mode, for comparison. False during a lesson, where the chart
  * would give away the answer.
  */
-const isDrawn = (state: State): boolean =>
+const isOtherModeShown = (state: State): boolean =>
   state.showOtherMode && !inLesson(state) && isOneRun(state);
 
 /**
  * True if the user is likely to switch consistency mode, which makes it worth simulating the other modes in advance. If
  * the app is embedded in another page, true only after the user has changed the run.
  */
-const mayChoose = (state: State): boolean =>
+const mayChangeMode = (state: State): boolean =>
   state.lock === 'none' &&
   (!state.embedded || state.undoHistory.done.length > 0) &&
   isOneRun(state);
@@ -73,7 +96,8 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.switchToPrefetched = (checkpoint) => this.switchToPrefetched(checkpoint);
-    // While the run plays, the other mode's metrics go with the run's own, so that the charts are drawn once.
+    // During playback, add the other mode's metrics to the session's own store update, so that the
+    // charts render once instead of twice.
     session.alsoCommitted = () => this.news();
     store.subscribe(() => this.publish());
   }
@@ -116,51 +140,56 @@ export class ModePrefetcher {
     const state = this.store.getState();
     const { simulationCost, focus } = session.client;
     const rate = requestRate(simulationCost);
-    const stride = Math.ceil((PART_OPERATIONS * SECOND) / Math.max(1, rate));
-    const drawn = isDrawn(state) ? 1 : 0;
+    const stride = Math.ceil((BATCH_OPERATIONS * SECOND) / Math.max(1, rate));
+    const drawn = isOtherModeShown(state) ? 1 : 0;
     const ranks = Math.min(
       budget.affordableRuns(simulationCost.operationCount, rate),
-      mayChoose(state) ? 2 : drawn,
+      mayChangeMode(state) ? 2 : drawn,
     );
-    // Jerks are forgotten only as frames pass, and a paused page has none.
+    // Ignore stutters while paused. Their count decays only on animation frames, and a paused page
+    // requests none.
     const isOverloaded = budget.isOverloaded || (state.playing && budget.isJerky);
     const expected = this.expectedRun(state, isOverloaded, elapsedMs);
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
       const isNeeded = rank < drawn;
       const instead = rank === 1 ? expected : undefined;
-      const isWorthIt = instead !== undefined || simulationCost.replayMs >= WORTH_MS;
+      const isWorthIt = instead !== undefined || simulationCost.replayMs >= MIN_REPLAY_MS;
       const mayStart = isNeeded || (isWorthIt && !isOverloaded);
       if (!mayStart && this.runs.length <= rank) return [];
       const run = instead ?? this.alternativesOf(state.run).runForModeAt(rank)?.run;
       return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
     });
     // Reuse workers that are no longer needed, since their code is already compiled.
-    const spare = this.runs.filter((one) => !wanted.some(({ run }) => one.hasLoaded(run)));
+    const spare = this.runs.filter((prefetched) => !wanted.some(({ run }) => prefetched.hasLoaded(run)));
     const before = this.runs;
     this.runs = [];
     for (const { run, isNeeded, mayStart } of wanted) {
-      const one =
-        before.find((each) => each.hasLoaded(run)) ??
+      const prefetched =
+        before.find((candidate) => candidate.hasLoaded(run)) ??
         (mayStart
           ? (spare.shift() ?? new PrefetchedRun(this.openChannel, budget.hasFewCores))
           : null);
-      if (!one) continue;
-      if (one.hasFailed || (one.failure === 'died' && !isNeeded)) {
-        const retryMs = one.failure === 'notFetched' ? RETRY_MS : Infinity;
-        if (one.hasLoaded(run)) this.failedRuns = [...this.failedRuns.slice(-1), { run, retryMs }];
-        one.client.close();
+      if (!prefetched) continue;
+      if (prefetched.hasFailed || (prefetched.failure === 'died' && !isNeeded)) {
+        const retryMs = prefetched.failure === 'notFetched' ? RETRY_MS : Infinity;
+        if (prefetched.hasLoaded(run)) this.failedRuns = [...this.failedRuns.slice(-1), { run, retryMs }];
+        prefetched.client.close();
         continue;
       }
-      one.failure = null;
-      this.runs.push(one);
-      one.follow(run, focus);
-      one.client.slowdown = session.client.slowdown * (isNeeded ? 1 : UNDRAWN_SLOWDOWN);
-      if (isNeeded || !isOverloaded) one.catchUp(session.playhead, stride, elapsedMs);
+      prefetched.failure = null;
+      this.runs.push(prefetched);
+      prefetched.follow(run, focus);
+      prefetched.client.slowdown = session.client.slowdown * (isNeeded ? 1 : UNDRAWN_SLOWDOWN);
+      if (isNeeded || !isOverloaded) prefetched.catchUp(session.playhead, stride, elapsedMs);
     }
     for (const { client } of spare) client.close();
   }
 
-  /** The expected run, once it is worth the worker of a mode that is already prefetched. */
+  /**
+   * Returns `expectedRun` if that run should take the second background worker. That is the case if
+   * the run is already loaded, or if the pointer has stayed long enough and the device is not
+   * overloaded.
+   */
   private expectedRun({ expectedRun }: State, isOverloaded: boolean, elapsedMs: number) {
     this.expectedMs = expectedRun ? this.expectedMs + elapsedMs : 0;
     const isBegun = expectedRun && this.runs.some((run) => run.hasLoaded(expectedRun));
@@ -168,7 +197,7 @@ export class ModePrefetcher {
   }
 
   private hasFailed(run: Run): boolean {
-    return this.failedRuns.some((one) => isSameExceptInterventions(one.run, run));
+    return this.failedRuns.some((failed) => isSameExceptInterventions(failed.run, run));
   }
 
   private otherMode(state: State): State['otherMode'] {
@@ -176,13 +205,16 @@ export class ModePrefetcher {
     const other =
       checkpoint &&
       this.runs[0] &&
-      isDrawn(state) &&
+      isOtherModeShown(state) &&
       this.alternativesOf(checkpoint.run).runForModeAt(0);
     if (!other) return null;
     const [summary] = this.runs.flatMap((run) => run.summaryOf(other.run, client.focus) ?? []);
     return summary ? { mode: other.mode, metrics: metricsOf(summary) } : null;
   }
 
+  /**
+   * Returns a state update with the other mode's metrics, or undefined if they have not changed.
+   */
   private news(): Pick<State, 'otherMode'> | undefined {
     const state = this.store.getState();
     const otherMode = this.otherMode(state);
@@ -190,20 +222,23 @@ export class ModePrefetcher {
   }
 
   private publish(): void {
-    const news = this.news();
-    if (news) this.store.setState(news);
+    const update = this.news();
+    if (update) this.store.setState(update);
   }
 
-  /** Picks the background worker that should load `checkpoint` for display. Undefined if none is suitable. */
-  private workerFor(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
+  /**
+   * Returns the background worker that should load `checkpoint` for display, or undefined if no
+   * worker is suitable. `previousRun` is the run that is being replaced.
+   */
+  private workerFor(checkpoint: RunCheckpoint, previousRun: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
-    const host = healthy.find((one) => one.hasLoaded(checkpoint.run));
+    const matching = healthy.find((prefetched) => prefetched.hasLoaded(checkpoint.run));
     const last = healthy.at(-1);
-    if (host || !last || this.session.view.previousCheckpoint) return host;
-    // No worker has prefetched the new run. If the previous run (`left`) is still needed for comparison, leave it in
-    // its worker and load the new run in another one.
+    if (matching || !last || this.session.view.previousCheckpoint) return matching;
+    // No worker has prefetched the new run. If the previous run is still needed for comparison,
+    // leave that run in its worker and load the new run in a background worker.
     const next = this.alternativesOf(checkpoint.run).runForModeAt(0);
-    if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
+    if (!next || !isSameExceptInterventions(next.run, previousRun)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
     return last;
   }
@@ -212,16 +247,16 @@ export class ModePrefetcher {
   private switchToPrefetched(checkpoint: RunCheckpoint): boolean {
     const { view } = this.session;
     const shown = view.client;
-    const host = shown.checkpoint && this.workerFor(checkpoint, shown.checkpoint.run);
-    if (!host) return false;
-    const { client } = host;
+    const prefetched = shown.checkpoint && this.workerFor(checkpoint, shown.checkpoint.run);
+    if (!prefetched) return false;
+    const { client } = prefetched;
     const { subscriptions, focus } = shown;
-    // Show the prefetched frame at once only if it is for the displayed key. The event log and inspector must also be
-    // closed, since the frame lacks their data.
+    // Show the prefetched frame at once only if it is for the displayed key. The event log and
+    // inspector must also be closed, since the frame lacks their data.
     const isComplete =
       !subscriptions.eventLog && !subscriptions.inspector && focus === client.focus;
-    const snapshot = isComplete ? host.snapshotOf(checkpoint.run, checkpoint.playhead) : null;
-    host.adoptWorker(shown, view.latestSummary);
+    const snapshot = isComplete ? prefetched.snapshotOf(checkpoint.run, checkpoint.playhead) : null;
+    prefetched.adoptWorker(shown, view.latestSummary);
     view.switchTo(client, checkpoint, snapshot);
     if (snapshot) this.paintFrames = PAINT_FRAMES;
     return true;

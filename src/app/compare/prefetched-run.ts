@@ -15,18 +15,28 @@ import { outcomesOf } from '../run/recounts.ts';
 import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
 
 /**
- * Real time between updates of a prefetched run during playback. It is just over the 200 ms interval at which the
- * worker sends run summaries.
+ * The real time between updates of a prefetched run during playback. It is just over the 200 ms
+ * interval at which the worker sends run summaries.
  */
 const FOLLOW_MS = 215;
 
 type Shown = Scenario['shown'] | null;
 
+/**
+ * A run that a background worker simulates up to the playhead, so that the app can switch to the
+ * run without a replay.
+ */
 export class PrefetchedRun {
   client: EngineClient;
-  /** `died` if the worker died and was restarted, the failure if the run failed, and otherwise null. */
+  /**
+   * What went wrong, or null if nothing did. The value is `died` if the worker died and was
+   * restarted, and the reason if the run itself failed.
+   */
   failure: 'died' | RunFailure | null = null;
-  /** The run being prefetched. Null at first, and again just after the worker is replaced. */
+  /**
+   * The run being prefetched. The value is null until `follow` is called, and again after
+   * `adoptWorker`.
+   */
   private targetRun: Run | null = null;
   private latestSummary: SummaryOfRun | null = null;
   private readonly sharesCores: boolean;
@@ -47,7 +57,7 @@ export class PrefetchedRun {
       if (!this.targetRun) return;
       this.snapshot = { ...this.snapshot, summary };
       this.latestSummary = { run: this.targetRun, focus: this.client.focus, summary };
-      // Counted now, so that showing this run later is fast.
+      // Count the outcomes now to fill the cache, so that showing this run later is fast.
       outcomesOf(summary.operations);
     },
     onFrame: (frame, lookahead, settled) => {
@@ -90,11 +100,15 @@ export class PrefetchedRun {
     client.focus = shown;
     if (isHosted) client.reload(checkpoint);
     else client.load(checkpoint);
-    // It then works for one slice a frame, and leaves the rest of its core to the run on screen.
+    // On a device with few cores, do not simulate ahead. The worker then does one slice of work per
+    // frame, and leaves the rest of its core to the displayed run.
     if (this.sharesCores) client.stopLookahead();
   }
 
-  /** Call once per animation frame to move this run towards `playhead`, by at most `stride` of simulated time. */
+  /**
+   * Moves this run towards `playhead`, by at most `stride` of simulated time. Call once per
+   * animation frame.
+   */
   catchUp(playhead: Micros, stride: Micros, elapsedMs: number): void {
     const { latestFrame } = this;
     const isMoving = playhead !== this.playhead;
@@ -127,9 +141,9 @@ export class PrefetchedRun {
   snapshotOf(run: Run, time: Micros): PrefetchedSnapshot | null {
     const { scenario, summary, frame, lookahead } = this.snapshot;
     const { latestFrame, targetRun } = this;
-    const isHere =
+    const isAtTime =
       latestFrame.settled && latestFrame.time === time && targetRun && isSameRun(targetRun, run);
-    return isHere && scenario && summary && frame && lookahead
+    return isAtTime && scenario && summary && frame && lookahead
       ? { scenario, summary, frame, lookahead }
       : null;
   }

@@ -11,11 +11,15 @@ const isPerRunSetting = (path: string): boolean =>
 const valueOf = (settings: Settings, path: string): unknown =>
   settings.findLast((setting) => setting.path === path)?.value;
 
-/** Compares by value, because a run returned by the worker is a new object. */
+/**
+ * Returns true if two runs have the same scenario. Compares by value, because a run returned by the
+ * worker is a new object.
+ */
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // Runs that already differ in strategy or layout keep their own: the user is comparing them.
+  // If the runs already differ in strategy or replica layout, do not copy that setting, because the
+  // user is comparing its values.
   const isCompared = (path: string): boolean =>
     path === FIRST_LEADER
       ? isCompared(REPLICAS)
@@ -39,10 +43,10 @@ function syncSettings(own: Settings, before: Settings, now: Settings): Settings 
 
 const without = (
   interventions: readonly Intervention[],
-  gone: readonly Intervention[],
+  removed: readonly Intervention[],
 ): readonly Intervention[] =>
   interventions.filter(
-    (intervention) => !gone.some((candidate) => isSameRunPart(intervention, candidate)),
+    (intervention) => !removed.some((candidate) => isSameRunPart(intervention, candidate)),
   );
 
 /**
@@ -54,12 +58,15 @@ export function syncInterventions(
   before: readonly Intervention[],
   now: readonly Intervention[],
 ): Intervention[] {
-  const made = without(now, before);
-  const since = Math.min(...made.map(({ at }) => at));
+  const added = without(now, before);
+  const since = Math.min(...added.map(({ at }) => at));
   const retained = without(own, without(before, now)).filter(({ at }) => at < since);
-  return [...retained, ...without(made, retained)].sort((a, b) => a.at - b.at);
+  return [...retained, ...without(added, retained)].sort((a, b) => a.at - b.at);
 }
 
+/**
+ * Returns a side-by-side run (`own`), updated with the main run's change from `before` to `now`.
+ */
 export function syncComparedRun(own: Run, before: Run, now: Run): Run {
   return {
     ...own,

@@ -5,7 +5,10 @@ import type { FromJudge } from '../../entries/checker.ts';
 export class CheckerSlot {
   private readonly openChannel: OpenJudge;
   private channel: CheckerChannel | null = null;
-  /** Generation counter, used to ignore messages from a terminated worker. */
+  /**
+   * A counter that increases whenever a worker is stopped. It is used to ignore messages from a
+   * terminated worker.
+   */
   private generation = 0;
 
   constructor(open: OpenJudge) {
@@ -22,11 +25,11 @@ export class CheckerSlot {
       died();
     };
     try {
-      const line = this.openChannel((message) => {
+      const channel = this.openChannel((message) => {
         if (generation === this.generation) onMessage(message);
       }, fail);
-      this.channel = line;
-      return (question) => line.ask(question);
+      this.channel = channel;
+      return (question) => channel.ask(question);
     } catch {
       // The browser could not start a worker.
       queueMicrotask(fail);

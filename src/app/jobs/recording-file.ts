@@ -1,14 +1,18 @@
-/** The histories of our recordings are files of the site, which are fetched only when asked for. */
+/**
+ * Fetches the histories that were recorded from real systems. They are static files on the site,
+ * and are downloaded only on demand.
+ */
 
-/** The single-file build has no site. */
+/** False in the single-file build, which has no site to fetch the recordings from. */
 export const HAS_RECORDING_FILES = import.meta.env.MODE !== 'single';
 
-/** Null if it cannot be fetched. */
+/** Downloads the recorded history with this id. Returns null if the download fails. */
 export async function fetchRecording(id: string): Promise<File | null> {
   const name = `${id}.jsonl`;
   try {
     const response = await fetch(`recordings/${name}`);
-    // Some hosts answer a request for a missing file with the front page.
+    // Treat an HTML response as a failure. Some web hosts answer a request for a missing file with
+    // the front page.
     if (!response.ok || response.headers.get('Content-Type')?.includes('html')) return null;
     return new File([await response.blob()], name);
   } catch {

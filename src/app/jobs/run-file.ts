@@ -8,8 +8,11 @@ import { CheckerSlot } from './checker-slot.ts';
 
 export type { WrittenFormat } from '../../worker/check/messages.ts';
 
-/** Operations sent to the worker per batch; few enough not to delay a frame. */
-const AT_ONCE = 1000;
+/**
+ * The number of operations sent to the worker in one batch. A batch is small enough not to delay a
+ * frame.
+ */
+const BATCH_SIZE = 1000;
 
 const nextTask = (): Promise<void> =>
   new Promise((resolve) => {
@@ -23,9 +26,9 @@ export async function sendOperations(
   now: readonly OperationRecord[],
 ): Promise<void> {
   const { length, changed } = listDelta(before, now);
-  for (let at = 0; at === 0 || at < changed.length; at += AT_ONCE) {
-    if (at > 0) await nextTask();
-    ask({ kind: 'operations', delta: { length, changed: changed.slice(at, at + AT_ONCE) } });
+  for (let offset = 0; offset === 0 || offset < changed.length; offset += BATCH_SIZE) {
+    if (offset > 0) await nextTask();
+    ask({ kind: 'operations', delta: { length, changed: changed.slice(offset, offset + BATCH_SIZE) } });
   }
 }
 

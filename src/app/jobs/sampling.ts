@@ -1,4 +1,6 @@
-/** Measures a list of runs in a worker. It can be stopped and later resumed where it left off. */
+/**
+ * Measures a list of runs in a worker. The job can be stopped, and later resumed where it left off.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
@@ -7,7 +9,7 @@ import type { Sample, Sampled } from '../../worker/tasks/sample.ts';
 export type { Sample };
 
 interface SamplingState {
-  /** Results of the runs measured so far, in sample order. */
+  /** The results of the runs measured so far, in the order of the samples. */
   readonly results: readonly Sampled[];
   readonly status: 'stopped' | 'running' | 'done' | 'failed';
 }
@@ -20,7 +22,7 @@ export interface Sampling {
 
 export function createSampling(samples: readonly Sample[]): Sampling {
   const store = createStore<SamplingState>(() => ({ results: [], status: 'stopped' }));
-  // One worker, so that results arrive in order.
+  // Use a single worker, so that the results arrive in order.
   const runner = createTaskRunner({ maxWorkers: 1 });
   const isRunning = (): boolean => store.getState().status === 'running';
   const start = (): void => {

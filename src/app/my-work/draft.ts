@@ -1,4 +1,7 @@
-/** Reads and writes a draft: a topology or system as My work keeps it, which may have errors. */
+/**
+ * Reads and writes drafts. A draft is a topology or system that is saved in My work (the user's
+ * library on this device), and that may have validation errors.
+ */
 import {
   LIMITS,
   isBoardRun,
@@ -21,7 +24,10 @@ import type { TextFile } from '../state/state.ts';
 import type { WorkLibrary } from '../state/work.ts';
 import { scenarioContent } from './scenario-content.ts';
 
-/** The run as a scenario, with its mode and settings applied and its interventions in the timeline. */
+/**
+ * Converts a run to a scenario, with the run's mode and settings applied and its interventions
+ * added to the timeline. Returns null if the run is invalid.
+ */
 export function draftFromRun(run: Run): Scenario | null {
   const written = writtenScenario(run);
   if (!written.ok) return null;
@@ -30,6 +36,10 @@ export function draftFromRun(run: Run): Scenario | null {
   return { ...written.value, timeline: structuredClone(all), ...systemField(run.scenario) };
 }
 
+/**
+ * Returns `{ system }` if the scenario belongs to a built-in or custom system, and otherwise an
+ * empty object.
+ */
 export function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   const system = systemFieldOf(scenario);
   const isSystem = typeof system === 'string' ? builtInSystem(system) : system;
@@ -38,11 +48,15 @@ export function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'>
 
 export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProblems(draft);
 
-/** The draft as file content. It is indented, unless that would make the file too large to load again. */
+/**
+ * Returns the draft as the text of a file. The JSON is indented, unless that would make the file
+ * too large to load again.
+ */
 export function draftText(draft: Scenario): string {
-  // A system file would leave out every demo that an error keeps from running.
-  const own = typeof draft.system === 'object' && problemsOf(draft).length === 0 && systemOf(draft);
-  if (own) return systemText(own.record);
+  // Use the system file format only for a draft without errors, because that format omits every
+  // demo that an error prevents from running.
+  const system = typeof draft.system === 'object' && problemsOf(draft).length === 0 && systemOf(draft);
+  if (system) return systemText(system.record);
   const readable = `${JSON.stringify(draft, null, 2)}\n`;
   return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);
 }
@@ -57,7 +71,7 @@ export function unfinishedDraft(text: string): Scenario | null {
   return unfinishedScenario(JSON.parse(JSON.stringify(read.value), filled));
 }
 
-/** Opens a file, and keeps it if it brings its own topology. */
+/** Opens a file. If the file contains a custom topology, also saves the topology in My work. */
 export async function openAndSave(file: TextFile, work: WorkLibrary): Promise<OpenResult> {
   const opened = await openTextFile(file);
   const run = opened.ok && opened.link.run;

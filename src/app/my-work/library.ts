@@ -1,4 +1,12 @@
-/** Keeps each item under its own key. A shared index would be overwritten when two tabs save at once. */
+/**
+ * Stores the items of My work: the runs, topologies and other documents that the user has made on
+ * this device.
+ *
+ * Each item has its own storage key, because a shared index would be overwritten when two tabs save
+ * at once. If another tab has changed an item, saving creates a copy instead of overwriting that
+ * change. An item that storage rejects is kept in memory, and is written again when the user
+ * deletes something.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { ListableStorage } from '../state/storage.ts';
 import { WORK_KINDS } from '../state/work.ts';
@@ -12,7 +20,10 @@ import type {
 
 const PREFIX = 'cap-local-work-';
 
-/** Blocked storage throws on any access, and damaged entries throw when they are parsed. */
+/**
+ * Returns the result of `access`, or null if it throws. Blocked storage throws on any access, and a
+ * damaged entry throws when it is parsed.
+ */
 export function orNull<T>(access: () => T): T | null {
   try {
     return access();
@@ -21,7 +32,10 @@ export function orNull<T>(access: () => T): T | null {
   }
 }
 
-/** Null unless `data` has every field that the list and the forms read. */
+/**
+ * Returns `data` as a work item if it has every field that the item list and the editors read.
+ * Otherwise returns null.
+ */
 export function wholeItem(data: unknown): WorkItem | null {
   const item = (data ?? {}) as WorkItem;
   const isWhole =
@@ -37,7 +51,8 @@ function parseItem(id: string, text: string | null): WorkItem | null {
   return item ?? { ...newItem({ kind: 'damaged', title: '', text }), id, savedAt: 0 };
 }
 
-// `randomUUID` is missing over plain HTTP, as in a classroom.
+// Returns a random id. It does not use `crypto.randomUUID`, which is unavailable over plain HTTP,
+// as on a classroom network.
 export const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 export const newItem = (content: WorkContent): WorkItem => ({
@@ -54,7 +69,10 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
     alerts: [],
     hasSavedDocument: false,
   }));
-  /** Refused writes, each with the stored text that it was to replace. */
+  /**
+   * The writes that storage rejected, by item id. `replaces` is the stored text that the write
+   * would have overwritten.
+   */
   const pending = new Map<string, { item: WorkItem; replaces: string | undefined }>();
   const stored = (id: string) => orNull(() => parseItem(id, storage.getItem(PREFIX + id)));
   const find = (id: string) => pending.get(id)?.item ?? stored(id);
@@ -69,7 +87,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
     const json = JSON.stringify(item);
     const isStored = orNull(() => {
       storage.setItem(PREFIX + item.id, json);
-      // The stand-in for blocked storage accepts writes and keeps nothing.
+      // Read the item back, because the stub for blocked storage accepts writes but stores nothing.
       return storage.getItem(PREFIX + item.id) !== null;
     });
     if (!isStored) pending.set(item.id, { item, replaces });
@@ -85,7 +103,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
   }
 
   function list(): WorkItem[] {
-    const keys = orNull(() => Array.from({ length: storage.length }, (_, at) => storage.key(at)));
+    const keys = orNull(() => Array.from({ length: storage.length }, (_, index) => storage.key(index)));
     const ids = (keys ?? []).flatMap((key) =>
       key?.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
     );
@@ -123,7 +141,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
       pending.delete(id);
       orNull(() => storage.removeItem(PREFIX + id));
       publish();
-      // There may be space now.
+      // Retry the rejected writes, since storage may have space for them now.
       for (const item of status.getState().unsavedItems) write(item);
     },
     restore: write,

@@ -1,4 +1,7 @@
-/** Earlier releases kept one draft of a topology and one of a lesson, each under a fixed key. */
+/**
+ * Migrates drafts from earlier releases, which stored one topology draft and one lesson draft, each
+ * under a fixed key.
+ */
 import type { Scenario } from '../../engine/internal.ts';
 import { readRunText, readSaved } from '../persistence/saved.ts';
 import type { Storage } from '../state/storage.ts';
@@ -7,7 +10,10 @@ import { orNull } from './library.ts';
 import { setResumed } from './resume.ts';
 import { scenarioContent } from './scenario-content.ts';
 
-/** That draft did not hold its run. The run of the last visit goes with it, since it is usually the same. */
+/**
+ * Converts an old lesson draft to an item of My work. The old draft did not include its run, so
+ * this adds the last saved run, which is usually the run that the lesson was written for.
+ */
 function lessonContent(text: string, storage: Storage): WorkContent {
   const lesson = JSON.parse(text) as { draft: { title: string } };
   const { fragment, playhead } = readSaved(storage);
@@ -21,7 +27,10 @@ function lessonContent(text: string, storage: Storage): WorkContent {
   };
 }
 
-/** Moves those drafts into the library. Call it before this visit's run is saved over the last one. */
+/**
+ * Moves the old drafts into the My work library. Call this before the current run is saved, which
+ * overwrites the last saved run.
+ */
 export function importReleasedDrafts(work: WorkLibrary, storage: Storage): void {
   const move = (key: string, form: 'editor' | 'demo', contentOf: (text: string) => WorkContent) =>
     orNull(() => {

@@ -1,4 +1,8 @@
-/** The item that each form returns to. With the app's storage that is the tab's own, or else the last of any tab. */
+/**
+ * Remembers which item of My work each editor (`Form`) last had open, so that the editor can reopen
+ * it. With `App.storage`, this tab's own choice is preferred, and the latest choice of any tab is
+ * the fallback.
+ */
 import type { App } from '../state/app.ts';
 import type { Storage } from '../state/storage.ts';
 import type { WorkItem } from '../state/work.ts';

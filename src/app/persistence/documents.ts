@@ -1,3 +1,8 @@
+/**
+ * Decodes share links and run files into `LinkContent`, and builds the notices for their errors and
+ * warnings. Nothing here changes the app's state: `open-link.ts` puts the result on screen.
+ */
+
 import {
   ENGINE_REVISION,
   LIMITS,
@@ -36,8 +41,11 @@ export type OpenResult =
     }
   | OpenFailure;
 
-/** The error notice for an invalid share link or file. It names the faulty item by id rather than index. */
-function refusal(
+/**
+ * Builds the error notice for an invalid share link or file. The notice names the faulty item by
+ * its id rather than its index.
+ */
+function openFailure(
   key: 'link' | 'file',
   problem: LinkProblem | Problem,
   data?: unknown,
@@ -56,16 +64,19 @@ function refusal(
   return { ok: false, notice: { key, parameters } };
 }
 
-const within = (data: unknown, step: string): unknown =>
-  typeof data === 'object' && data !== null && Object.hasOwn(data, step)
-    ? Reflect.get(data, step)
+const ownProperty = (data: unknown, key: string): unknown =>
+  typeof data === 'object' && data !== null && Object.hasOwn(data, key)
+    ? Reflect.get(data, key)
     : undefined;
 
-/** The id of the scenario item that a path such as `fibres.3.loss` points into, or null. */
+/**
+ * Returns the id of the scenario item that a path such as `fibres.3.loss` points into, or null if
+ * there is no such item.
+ */
 function nameAt(data: unknown, path: string): string | null {
   const [list = '', index = ''] = path.replace(/^scenario\./, '').split('.');
-  const item = within(within(within(data, 'scenario') ?? data, list), index);
-  const id = within(item, 'id');
+  const item = ownProperty(ownProperty(ownProperty(data, 'scenario') ?? data, list), index);
+  const id = ownProperty(item, 'id');
   return typeof id === 'string' && id !== '' && id.length <= NAME_LENGTH_MAX ? id : null;
 }
 /** The longest id that an error message will quote. Longer ids are left out of the message. */
@@ -75,10 +86,13 @@ export function openFragment(fragment: string, limits?: LinkLimits): OpenResult 
   const link = readShortFragment(fragment);
   if (link) return { ok: true, link };
   const read = decodeLink(fragment, { limits, cutsShort: true });
-  return read.ok ? { ok: true, link: upToLimits(read.value) } : refusal('link', read.problem);
+  return read.ok ? { ok: true, link: upToLimits(read.value) } : openFailure('link', read.problem);
 }
 
-/** Ends a run where the page does: at its last intervention within the limit, or after the longest time that it plays. */
+/**
+ * Truncates a link's run to what the app can play. The run ends at the maximum playback time or, if
+ * it had too many interventions, at the last intervention within the limit.
+ */
 export function upToLimits(link: LinkContent): LinkContent {
   const { run, isCutShort } = link;
   const isFull = isCutShort && run.interventions.length === LIMITS.interventions;
@@ -95,7 +109,7 @@ export function upToLimits(link: LinkContent): LinkContent {
 
 export function openText(text: string): OpenResult {
   const read = readRunFile(text);
-  return read.ok ? asLink(read.file) : refusal('file', read.problem, read.data);
+  return read.ok ? asLink(read.file) : openFailure('file', read.problem, read.data);
 }
 
 export async function openTextFile(file: TextFile): Promise<OpenResult> {
@@ -104,11 +118,11 @@ export async function openTextFile(file: TextFile): Promise<OpenResult> {
 }
 
 export async function textOfFile(file: TextFile): Promise<string | OpenFailure> {
-  if (file.size > BYTES_MAX) return refusal('file', TOO_LONG);
+  if (file.size > BYTES_MAX) return openFailure('file', TOO_LONG);
   try {
     return await decoded(new Uint8Array(await file.arrayBuffer()));
   } catch {
-    return refusal('file', { kind: 'damaged', field: '', parameters: {} });
+    return openFailure('file', { kind: 'damaged', field: '', parameters: {} });
   }
 }
 
@@ -123,7 +137,7 @@ function asLink(file: RunFile): OpenResult {
     const { problem } = scenario;
     const line = lineOfField(file, run, problem.path);
     const parameters = { ...problem.parameters, ...(line !== null && { line }) };
-    return refusal('file', { ...problem, parameters }, json.value);
+    return openFailure('file', { ...problem, parameters }, json.value);
   }
   const last = run.interventions.reduce(
     (end, intervention) => Math.max(end, intervention.at),
@@ -142,8 +156,8 @@ function asLink(file: RunFile): OpenResult {
       const line = lineOfField(file, run, warning.path);
       return { ...warning, parameters: { ...warning.parameters, ...(line !== null && { line }) } };
     }),
-    ...(written.ok ? scenarioWarnings(written.value) : []).map((one) =>
-      file.lacksUnit(one.path) ? one : withoutUnitHint(one),
+    ...(written.ok ? scenarioWarnings(written.value) : []).map((warning) =>
+      file.lacksUnit(warning.path) ? warning : withoutUnitHint(warning),
     ),
   ];
   const parameters = first && { ...first.parameters, kind: first.kind, others: others.length };
@@ -152,7 +166,10 @@ function asLink(file: RunFile): OpenResult {
   return { ok: true, link, ...(parameters && { warning: { key: 'file', parameters } }) };
 }
 
-/** One notice shows at a time, so this one also carries a file's own warning. */
+/**
+ * Builds the notice that a run was made by an older engine. Only one notice is shown at a time, so
+ * this notice also includes the file's own warning, if any.
+ */
 const olderEngineNotice = (fileWarning: Notice['parameters'] = {}): Notice => ({
   key: 'olderEngine',
   parameters: fileWarning,
@@ -168,7 +185,8 @@ export function replayNotice(link: LinkContent, state: State): Notice | null {
   const isSame = link.prefixHash === state.summary.prefixHash;
   if (engineRevision === ENGINE_REVISION)
     return isSame || link.prefixHash === null ? null : { key: 'hashDiffers', parameters: {} };
-  // Time of the first violation in this replay (`now`) and in the link sender's run (`was`), if any.
+  // The time of the first violation, if any, in this replay (`now`) and in the link sender's run
+  // (`was`).
   const now = state.summary.violations[0]?.time;
   const was = link.firstContradiction;
   return {

@@ -1,8 +1,14 @@
-/** Small facts about what the user has done. Each has its own storage key, so that two tabs never overwrite each other's. */
+/**
+ * Stores marks: small facts about what the user has done, such as finishing the introduction. Each
+ * mark has its own storage key, so that two tabs never overwrite each other's marks.
+ */
 import { orNull } from '../my-work/library.ts';
 import type { Storage } from '../state/storage.ts';
 
-/** Marks that a full or blocked storage refused. They last until the page closes. */
+/**
+ * The marks that could not be written because storage is full or blocked. They are kept in memory
+ * until the page closes.
+ */
 const unsaved = new WeakMap<Storage, Map<string, string>>();
 
 export const readMark = (storage: Storage, mark: string): string | null =>
@@ -18,8 +24,8 @@ export function writeMark(storage: Storage, mark: string, value = '1'): void {
   }
 }
 
-/** The name of the item that the course opened last. */
+/** The mark that holds the name of the course item that the user opened last. */
 export const COURSE_MARK = 'course';
 
-/** Set once the opening has been played to its end. */
+/** The mark that is set once the opening (the introductory script) has been played to its end. */
 export const OPENING_MARK = 'finished-opening';

@@ -1,7 +1,10 @@
 import type { Origin, State } from '../state/state.ts';
 import type { ListableStorage } from '../state/storage.ts';
 
-/** The places in which the browser keeps a run, and the facts about the page that decide which run is restored. */
+/**
+ * The browser services in which the app saves a run, and the facts about the page load that decide
+ * which run is restored.
+ */
 export interface PersistencePorts {
   /** Storage shared by all tabs. */
   readonly storage: ListableStorage;
@@ -11,14 +14,21 @@ export interface PersistencePorts {
   readonly address: {
     readonly read: () => string;
     readonly write: (fragment: string, ownRunId: State['ownRunId']) => void;
-    /** What was written beside the fragment. Undefined if the user has typed or followed this address. */
+    /**
+     * Returns the `ownRunId` that `write` stored in the current history entry. Returns undefined if
+     * the user typed the URL or followed a link to it.
+     */
     readonly readOwnRunId?: () => State['ownRunId'] | undefined;
+    /**
+     * Returns the URL's query and the open page's view state, such as its scroll position, so that
+     * both can be restored later.
+     */
     readonly readPlace?: () => Origin['place'];
     /** Starts a new entry in the browser's history, so that the Back button returns to the current run. */
     readonly pushEntry?: () => void;
   };
   /** True if the page was reloaded. */
   readonly reloaded?: boolean;
-  /** True if the app is embedded in another page. It then skips the opening. */
+  /** True if the app is embedded in another page. An embedded app skips the introduction. */
   readonly embedded: boolean;
 }

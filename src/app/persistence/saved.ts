@@ -1,10 +1,12 @@
 /**
- * State persisted in local storage: preferences, and whether the opening was seen. Invalid data is ignored.
+ * Reads and writes the user's preferences and other small values in browser storage. Invalid data
+ * is ignored, and no exported read or write function throws if storage is full or blocked.
  */
 import type { Micros, Language } from '../../engine/internal.ts';
 import type { State, Theme, TrafficLevel } from '../state/state.ts';
 import type { ListableStorage, Storage } from '../state/storage.ts';
 
+/** A stub that stores nothing, for use when the browser's storage is unavailable. */
 export const NO_STORAGE: ListableStorage = {
   length: 0,
   key: () => null,
@@ -33,16 +35,27 @@ export interface Saved {
   readonly theme: Theme;
   readonly sound: boolean;
   readonly singleKeys: boolean;
-  /** The panels last opened in a release that listed them. Only preserved, since stored formats never lose a field. */
+  /**
+   * The panels that were opened last, as written by an earlier release. The field is unused, but is
+   * preserved because stored formats never lose a field.
+   */
   readonly used?: string;
   readonly showOtherMode: boolean;
   readonly showWrites: boolean;
   readonly openingSeen: boolean;
-  /** Chosen playback speed in simulated seconds per real second; null means Auto. */
+  /**
+   * The chosen playback speed in simulated seconds per real second, or null for automatic speed.
+   */
   readonly speed: number | null;
-  /** The `ownRunId` of the run in `fragment`. Version 0.1.0 wrote these three, and `released-runs.ts` moves them. */
+  /**
+   * The `ownRunId` of the run in `fragment`. Only version 0.1.0 wrote `runId`, `fragment` and
+   * `playhead`, and `released-runs.ts` migrates them.
+   */
   readonly runId: number;
-  /** The user's own run as a URL fragment: null if there is none, '' if it is too large and is stored separately. */
+  /**
+   * The user's run as a URL fragment. The value is null if there is no run, and '' if the run is
+   * too large and is stored separately.
+   */
   readonly fragment: string | null;
   /** The playback position. It is used only if the run is too large to be saved in `fragment`. */
   readonly playhead: Micros;
@@ -51,8 +64,8 @@ export interface Saved {
 export const OWN_RUN_KEY = 'cap-local-own-run';
 export const UNFINISHED_KEY = 'cap-local-left-lesson';
 const KEY = 'cap-local';
-const LONGEST = 32_000;
-const FASTEST = 100;
+const MAX_TEXT_LENGTH = 32_000;
+const MAX_SPEED = 100;
 const LANGUAGES: readonly unknown[] = ['en', 'hi-Latn', 'hi'] satisfies Language[];
 const THEMES: readonly unknown[] = ['system', 'light', 'dark'] satisfies Theme[];
 
@@ -71,8 +84,9 @@ export const NOTHING_SAVED: Saved = {
 };
 
 const isSpeed = (value: unknown): value is number =>
-  typeof value === 'number' && value > 0 && value <= FASTEST;
+  typeof value === 'number' && value > 0 && value <= MAX_SPEED;
 
+/** Returns `value` if it is a non-negative safe integer, and otherwise 0. */
 export const count = (value: unknown): number =>
   Number.isSafeInteger(value) ? Math.max(0, Number(value)) : 0;
 
@@ -84,7 +98,7 @@ function parse(text: string): Record<string, unknown> {
 export function readSaved(storage: Storage): Saved {
   try {
     const text = storage.getItem(KEY);
-    if (text === null || text.length > LONGEST) return NOTHING_SAVED;
+    if (text === null || text.length > MAX_TEXT_LENGTH) return NOTHING_SAVED;
     const data = parse(text);
     const flag = (
       name: 'sound' | 'singleKeys' | 'showOtherMode' | 'showWrites' | 'openingSeen',
@@ -116,7 +130,7 @@ export function writeSaved(storage: Storage, saved: Saved): void {
   }
 }
 
-/** '' if there is none. */
+/** Returns the text stored under `key`, or '' if there is none or storage is blocked. */
 export function readRunText(storage: Storage, key: string): string {
   try {
     return storage.getItem(key) ?? '';
@@ -125,7 +139,10 @@ export function readRunText(storage: Storage, key: string): string {
   }
 }
 
-/** An empty string clears the stored text. Returns false if storage is full or blocked. */
+/**
+ * Stores `text` under `key`. An empty string clears the stored text. Returns false if storage is
+ * full or blocked.
+ */
 export function writeRunText(storage: Storage, text: string, key: string): boolean {
   try {
     storage.setItem(key, text);
@@ -139,7 +156,10 @@ export function writeRunText(storage: Storage, text: string, key: string): boole
 
 export const TRAFFIC_KEY = 'cap-local-traffic';
 
-/** True if background traffic was last switched off in this tab, so new runs start without it. */
+/**
+ * Returns true if background traffic was last switched off in this tab. New runs then start without
+ * traffic.
+ */
 export function readTrafficOff(tab: Storage): boolean {
   try {
     return tab.getItem(TRAFFIC_KEY) === 'off';
@@ -166,7 +186,10 @@ const PREFERENCES = [
   'openingSeen',
 ] as const;
 
-/** Three-way merge across tabs: applies this tab's changes of preferences from `before` to `now` on top of `stored`. */
+/**
+ * Merges preferences across tabs. Applies the changes that this tab made, from `before` to `now`,
+ * on top of the `stored` preferences.
+ */
 export function mergeSaved(stored: Saved, before: Saved, now: Saved): Saved {
   const changed = PREFERENCES.filter((choice) => now[choice] !== before[choice]);
   const chosen = Object.fromEntries(changed.map((choice) => [choice, now[choice]]));

@@ -1,3 +1,5 @@
+/** Builds share links from the app's state, and decides where a link's playback starts. */
+
 import { BUILT_IN } from '../../entries/systems.ts';
 import {
   ENGINE_REVISION,
@@ -19,7 +21,10 @@ export { TEXT_MAX as TITLE_MAX } from '../../formats/link/values.ts';
 /** With the "earlier" option, a share link starts playback this long before the sender's playhead. */
 export const EARLIER: Micros = 3_000_000;
 
-/** The earliest start time for a share link: after the first leader election, or 0 if an intervention comes sooner. */
+/**
+ * Returns the earliest start time for a share link. That is just after the first leader election,
+ * or 0 if an intervention happens before then.
+ */
 function beginning({ scenario, run }: State): Micros {
   const interventions = playedInterventions(scenario, run);
   return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;
@@ -28,7 +33,10 @@ function beginning({ scenario, run }: State): Micros {
 /** Playback of a shared link starts this long before the first intervention, so that the viewer sees it happen. */
 const BEFORE_FIRST: Micros = 500_000;
 
-/** Where playback starts for the recipient of a share link: just before the first intervention. */
+/**
+ * Returns the time at which playback starts for the recipient of a share link, which is just before
+ * the first intervention.
+ */
 export function playbackStart(state: State): Micros {
   const interventions = playedInterventions(state.scenario, state.run).map(({ at }) => at);
   return Math.max(beginning(state), Math.min(...interventions, state.playhead) - BEFORE_FIRST);
@@ -40,7 +48,10 @@ function startOf(state: State, playhead: Micros, start: Start): Micros {
   return start === 'beginning' ? first : Math.max(first, playhead - EARLIER);
 }
 
-/** The service and key that the user chose to display, or null if they are the run's default. */
+/**
+ * Returns the service and key that the user chose to display, or null if they are the run's
+ * default.
+ */
 function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
   const own =
     typeof run.scenario === 'string'
@@ -52,7 +63,10 @@ function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
     : null;
 }
 
-/** Builds the share link for playback position `time`. `prefixHash` is the trace hash at that time, if known. */
+/**
+ * Builds the share link for playback position `time`. `prefixHash` is the trace hash at that time,
+ * if known. If the link is too large, its oldest branches are dropped until it fits.
+ */
 export function offerOf(
   state: State,
   time: Micros,
@@ -64,16 +78,17 @@ export function offerOf(
   const [shown, hash] = linked ? [summary.time, summary.prefixHash] : [time, prefixHash];
   const { start = 'here' } = choice;
   const playhead = startOf(state, shown, start);
-  const found = summary.violations[0]?.time ?? null;
+  const firstViolationAt = summary.violations[0]?.time ?? null;
   const title = choice.title ?? state.title;
   const link = {
     run,
     playhead,
-    // A script decides how far its run is shown. A link that starts earlier must not show its ending on the time line.
+    // Omit how far the run was played in two cases. A script decides for itself how much of its run
+    // is shown. A link that starts earlier must not reveal the ending on the timeline.
     playedUntil: state.guided || start !== 'here' ? 0 : state.playedUntil,
     // The trace hash covers the run up to now, so omit it if the share link opens at another time.
     prefixHash: playhead === shown ? hash : null,
-    firstContradiction: found !== null && found <= playhead ? found : null,
+    firstContradiction: firstViolationAt !== null && firstViolationAt <= playhead ? firstViolationAt : null,
     language: choice.language === true ? state.language : null,
     title: title?.trim() || null,
     playing: choice.startsPlaying ?? false,
@@ -86,10 +101,11 @@ export function offerOf(
   const { playedUntil } = state;
   const all =
     choice.includesBranches === false ? [] : otherBranches(run, playedUntil, state.branches);
-  // A link must not give away code that its sender has left behind.
+  // Omit branches that contain protocol code other than the current run's, so that the link does
+  // not leak code that the sender has since replaced.
   const sources = protocolSourcesIn(run);
-  const branches = all.filter((one) =>
-    protocolSourcesIn(one.run).every((source) => sources.includes(source)),
+  const branches = all.filter((branch) =>
+    protocolSourcesIn(branch.run).every((source) => sources.includes(source)),
   );
   let count = Math.min(branches.length, BRANCHES_MAX);
   for (;;) {
@@ -104,13 +120,13 @@ export function offerOf(
 /** Appends a share link's timeline branches to the existing ones, giving them new ids. */
 export function withLinkBranches(
   branches: readonly Branch[],
-  brought: LinkContent['branches'],
+  linkBranches: LinkContent['branches'],
 ): readonly Branch[] {
   const next = (branches.at(-1)?.id ?? 0) + 1;
-  const loadsNewRun = brought.map((one, i) => ({
-    ...one,
+  const renumbered = linkBranches.map((branch, i) => ({
+    ...branch,
     id: next + i,
-    run: { ...one.run, engineRevision: ENGINE_REVISION },
+    run: { ...branch.run, engineRevision: ENGINE_REVISION },
   }));
-  return [...branches, ...loadsNewRun];
+  return [...branches, ...renumbered];
 }

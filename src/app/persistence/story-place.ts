@@ -1,16 +1,20 @@
-/** Where the reader is in a run's story. The address holds only the story's end, so the tab keeps this for a reload. */
+/**
+ * Saves the reader's position in a run's story, the step-by-step narration of a run. The URL holds
+ * only the story's end, so the position is kept in the tab's storage to survive a reload.
+ */
 import type { Storage } from '../state/storage.ts';
 import { readRunText, writeRunText } from './saved.ts';
 
 const KEY = 'cap-local-story-place';
 
 export interface StoryPlace {
-  /** Of the run at the story's end. */
+  /** The run's trace hash at the end of the story, which identifies the run. */
   readonly prefixHash: number;
+  /** The index of the current step. */
   readonly index: number;
   /** True if the step belongs to the replay in another mode. */
   readonly isReplay: boolean;
-  /** Set if the story is that of the user's own run. */
+  /** The run's `ownRunId` if the story is about the user's own run, and otherwise null. */
   readonly ownRunId: number | null;
 }
 
@@ -19,7 +23,9 @@ export const writeStoryPlace = (storage: Storage, place: StoryPlace | null): voi
 
 export const hasStoryPlace = (storage: Storage): boolean => readRunText(storage, KEY) !== '';
 
-/** Null unless the story of the run with this hash was being told. */
+/**
+ * Returns the saved position if it belongs to the run with this trace hash. Otherwise returns null.
+ */
 export function readStoryPlace(storage: Storage, prefixHash: number | null): StoryPlace | null {
   try {
     const place: StoryPlace = JSON.parse(readRunText(storage, KEY));

@@ -1,11 +1,17 @@
-/** A clicker cannot drag, so it goes through the stops of a step's dial. */
+/**
+ * Lets a presenter operate a step's dial (a slider) with a presentation remote. A remote cannot
+ * drag, so Next and Back move through fixed positions of the dial, called stops.
+ */
 import type { State, StoreAndActions } from '../state/state.ts';
 import type { Step } from './script.ts';
 
 export const setDialStop = ({ store }: Pick<StoreAndActions, 'store'>, dialStop: number): void =>
   store.setState(({ guided }) => ({ guided: guided && { ...guided, dialStop } }));
 
-/** Returns false if no stop is left in that direction. */
+/**
+ * Moves the dial to its next or previous stop. Returns false if there is no further stop in that
+ * direction, or the app is not in presenter view.
+ */
 export function turnDial(app: Pick<StoreAndActions, 'store'>, direction: 1 | -1): boolean {
   const { guided, isPresenterPaced } = app.store.getState();
   const next = (guided?.dialStop ?? 0) + direction;
@@ -14,6 +20,9 @@ export function turnDial(app: Pick<StoreAndActions, 'store'>, direction: 1 | -1)
   return true;
 }
 
-/** Going back, a clicker meets the last stop first. */
+/**
+ * Returns the stop at which the dial starts when a step is entered. That is the last stop when a
+ * presenter goes backwards, and otherwise the first.
+ */
 export const stopOnArrival = ({ isPresenterPaced }: State, step: Step, direction: 1 | -1): number =>
   isPresenterPaced && direction < 0 ? (step.dialStops ?? 1) - 1 : 0;

@@ -1,4 +1,7 @@
-/** What the rest of the app may ask about guided play. */
+/**
+ * Selectors for guided play, in which the player runs a script such as the opening (the
+ * introduction), a lesson or a demo. `state.guided` is null in free play.
+ */
 import { ANSWER_PREFIX } from '../../formats/lesson/answer-prefix.ts';
 import { allMet } from '../../engine/internal.ts';
 import type { LessonPlace } from '../../formats/link/link.ts';
@@ -12,45 +15,68 @@ export const isRecording = ({ guided }: PlayerState): boolean =>
 export const promptOf = ({ guided }: PlayerState): Prompt | null => guided?.prompt ?? null;
 export const isScriptOver = (state: PlayerState): boolean => promptOf(state) === 'exit';
 
-/** The stage's `data-step`. Only the opening changes the layout from step to step. */
+/**
+ * Returns the value of the `data-step` attribute, which selects the screen's layout. Only the
+ * opening changes the layout from step to step.
+ */
 export const layoutStepOf = (state: PlayerState): string =>
   inOpening(state) ? state.guided!.step.id : 'free';
 
-/** The demo that is playing or showing its ending. */
+/** Returns the id of the demo that is playing or showing its ending, or null if there is none. */
 export const demoIdOf = ({ guided }: PlayerState): string | null =>
   guided?.script.kind === 'demo' ? guided.script.id : null;
 
 export const currentLessonPlace = ({ guided }: PlayerState): LessonPlace | null =>
   guided?.step.lessonPlace ?? null;
 
-/** True in the scene that answers a question, or shows a safeguard, a bug or a database. */
+/**
+ * Returns true while the app plays a scripted answer: to a question, or about a safeguard, a bug or
+ * a database.
+ */
 export function inAnswer(state: PlayerState): boolean {
   const source = currentLessonPlace(state)?.source;
   return typeof source === 'string' && source.startsWith(ANSWER_PREFIX);
 }
 
+/** Returns true if the script accepts the user's actions only as answers to its prompts. */
 export const isInputPrompted = ({ guided }: PlayerState): boolean =>
   guided?.script.inputMode === 'prompted';
 
+/**
+ * Returns true if the script rejects the user's changes to the run, as a lesson does outside its
+ * exercises.
+ */
 export const isInputLocked = ({ guided }: PlayerState): boolean =>
   guided?.script.inputMode === 'locked' && guided.stopAt !== null;
 
-/** True if doing what the step asks for answers its prompt. A prediction must be made first. */
+/**
+ * Returns true if the current step is waiting for the user to perform an action. If the step also
+ * asks for a prediction, the prediction must be made first.
+ */
 export const isActionAwaited = ({ guided }: PlayerState): boolean =>
   guided?.phase === 'waiting' &&
   guided.step.accept !== undefined &&
   (guided.prompt !== 'answer' || guided.chosenOption !== null);
 
-/** True while captions tell of set moments of the run: in a demo, and in a lesson but for its exercises. */
+/**
+ * Returns true while captions describe fixed times in the run. That is the case in a demo, and in a
+ * lesson outside its exercises.
+ */
 export const isNarrated = ({ guided }: PlayerState): boolean =>
   guided !== null && guided.script.inputMode !== 'prompted' && guided.stopAt !== null;
 
-/** Until the opening first asks for something, it plays without any lazy-loaded code. */
+/**
+ * Returns true until the opening shows its first prompt. Up to that point, the opening plays
+ * without any lazy-loaded code.
+ */
 export const isBeforeFirstPrompt = ({ guided }: PlayerState): boolean =>
   guided?.script.kind === 'opening' &&
   guided.index < guided.script.steps.findIndex(({ prompt }) => prompt);
 
-/** The amount that the prompt asks this client to pay. */
+/**
+ * Returns the amount that the current prompt asks `client` to pay, or null if the prompt asks for
+ * no such payment.
+ */
 export function promptedAmount({ guided }: PlayerState, client: string): number | null {
   const action = guided?.prompt === 'pay' ? guided.step.actions?.[0] : undefined;
   if (action?.kind !== 'invoke' || action.client !== client || action.request.kind !== 'change')
@@ -58,12 +84,14 @@ export function promptedAmount({ guided }: PlayerState, client: string): number 
   return action.request.change.kind === 'pay' ? action.request.change.amount : null;
 }
 
-const IN_FREE_PLAY: readonly Control[] = ['mode', 'verdict', 'refusals'];
+const FREE_PLAY_CONTROLS: readonly Control[] = ['mode', 'verdict', 'refusals'];
 
+/** Returns true if `control` is visible at the current step, or in free play. */
 export function isRevealed({ guided }: PlayerState, control: Control): boolean {
-  // Replicas marked as refusing would give the answer away.
+  // While the user is asked for a prediction, do not mark the replicas that refuse requests. The
+  // marks would reveal the answer.
   if (control === 'refusals' && guided?.prompt === 'answer') return false;
-  if (!guided?.step.reveals) return IN_FREE_PLAY.includes(control);
+  if (!guided?.step.reveals) return FREE_PLAY_CONTROLS.includes(control);
   return guided.step.reveals.some((reveal) =>
     typeof reveal === 'string'
       ? reveal === control
@@ -71,7 +99,7 @@ export function isRevealed({ guided }: PlayerState, control: Control): boolean {
   );
 }
 
-/** A script at one of its steps, before anything has happened in it. */
+/** Returns the player's state at the start of step `index` of `script`. */
 export function guidedAt(script: Script, index: number): Guided {
   const step = script.steps[index]!;
   return {

@@ -1,7 +1,10 @@
 import type { LessonPlace } from '../../formats/link/link.ts';
 import type { Script } from './script.ts';
 
-/** Holds the place of a lesson that is not loaded yet, or cannot be played. */
+/**
+ * Returns a one-step script that is shown in place of a lesson that has not loaded yet, or cannot
+ * be played.
+ */
 export const lessonPlaceholder = (lessonPlace: LessonPlace): Script => ({
   kind: 'lesson',
   id: 'placeholder',

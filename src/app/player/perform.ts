@@ -2,7 +2,10 @@ import { otherRun } from '../../engine/internal.ts';
 import type { Action } from '../../engine/internal.ts';
 import type { StoreAndActions } from '../state/state.ts';
 
-/** Acts as the user would, so that the change can be undone and reaches the runs shown side by side. */
+/**
+ * Performs a script's action through the app's ordinary actions, as if the user had done it. The
+ * change can then be undone, and is also applied to the runs shown side by side.
+ */
 export function performAsUser({ store, actions }: StoreAndActions, action: Action): void {
   if (action.kind === 'mode') actions.setMode(action.mode);
   else if (action.kind === 'strategy')

@@ -1,4 +1,19 @@
-/** Takes each step of a script through its phases: waiting for the user, playing, and done. */
+/**
+ * Plays a script, such as the introduction, a lesson or a demo, one step at a time. The current
+ * step is published in the store as `guided`.
+ *
+ * A step has three phases:
+ * - `waiting`: the step shows its prompt and waits for the user. A step without a prompt skips this
+ *   phase.
+ * - `playing`: the step performs its actions, and the run plays until the time `stopAt`. If the
+ *   step's conditions do not hold by then, `stopAt` moves forward by a fixed interval, until they
+ *   hold or a timeout is reached.
+ * - `done`: the step shows its result, until a pause has elapsed or the user presses Next.
+ *
+ * A step ends only at these fixed simulated times, so a script produces the same run at any frame
+ * rate. A script's hooks and actions may themselves enter another step, so after calling them the
+ * player checks that `stepGeneration` has not changed.
+ */
 import { shallow } from 'zustand/vanilla/shallow';
 import { allMet, isSameRun } from '../../engine/internal.ts';
 import type { Micros, Run, Action } from '../../engine/internal.ts';
@@ -14,14 +29,20 @@ import { waitsForPress } from './waits-for-press.ts';
 import { performAsUser } from './perform.ts';
 import type { Guided, Prompt, Script, Step, StepAction, StepStart } from './script.ts';
 
-const TEST_EVERY: Micros = 100_000;
-const TIMEOUT: Micros = 3_000_000;
-/** Long enough to notice that the screen has changed and stop tapping, and too short to hold up a reader. */
+const DEFAULT_CHECK_INTERVAL: Micros = 100_000;
+const DEFAULT_TIMEOUT: Micros = 3_000_000;
+/**
+ * How long the main button is ignored after an important result (a verdict) appears. This is long
+ * enough to notice the change and stop tapping, but too short to delay a reader.
+ */
 const VERDICT_MS = 1200;
-/** A step ends without its last picture if the worker takes longer than this to measure it. */
+/**
+ * The longest wait for the worker to measure the metrics at the end of a step. After this time, the
+ * step ends without them.
+ */
 const READINGS_WAIT_MS = 1000;
 
-/** A point at which the user was waited for, and to which Back returns. */
+/** A point at which the script waited for the user. Back returns to the latest checkpoint. */
 export interface Checkpoint {
   readonly guided: Guided;
   readonly run: Run;
@@ -29,24 +50,33 @@ export interface Checkpoint {
 }
 
 export class Player {
-  /** Set while a program goes through the steps in place of the user. No step then moves on by itself. */
+  /**
+   * True while code goes through the steps instead of the user, for example to make slides. Steps
+   * then do not advance automatically.
+   */
   isStepping = false;
   checkpoints: Checkpoint[] = [];
   private readonly app: StoreAndActions;
   private readonly session: RunSession;
-  /** True while the worker is busy, or changes to the run are queued for it. */
+  /** Returns true while the worker is busy, or changes to the run are queued for the worker. */
   private readonly isBusy: () => boolean;
   private cleanups: (() => void)[] = [];
   private stepGeneration = 0;
-  /** Real time since the step's conditions first held. */
+  /** The real time that has been played since the step's conditions first held. */
   private resultShownMs = 0;
-  /** Real time for which the step's verdict has been on screen, whether the run plays or not. */
+  /**
+   * The real time for which the step's verdict has been on screen, whether or not the run is
+   * playing.
+   */
   private verdictShownMs = 0;
   private readingsAwaitedMs = 0;
-  /** Simulated time added to the step because its conditions did not hold. */
+  /** The simulated time that was added to the step because its conditions did not hold. */
   private stepExtension: Micros = 0;
   private hasPendingPress = false;
-  /** The script is not told of the changes that the player makes to reach a step's start. */
+  /**
+   * True while the player loads a step's start or exits a script. The script's `onStateChange` is
+   * not called for those state changes.
+   */
   private isLoading = false;
 
   constructor(app: Player['app'], session: RunSession, isBusy: () => boolean) {
@@ -63,18 +93,21 @@ export class Player {
     return this.app.store.getState();
   }
 
-  /** With `keepRun`, the step is shown as done, over the run on screen. */
+  /**
+   * Starts `script` at step `index`. If `keepRun` is true, the run on screen stays, and the step is
+   * shown as already done.
+   */
   play(script: Script, index = 0, keepRun = false): void {
     this.exit(script);
     this.enterStep(guidedAt(script, index), keepRun);
   }
 
-  /** Returns to free play, on the run that is on screen. */
+  /** Stops the script and returns to free play. The run on screen stays. */
   stop(): void {
     if (this.state.guided) this.exit(null);
   }
 
-  /** Enters a step that has a `start`. */
+  /** Jumps to step `index` of the current script. The step must have a `start`. */
   goTo(index: number): void {
     const { guided } = this.state;
     if (!guided) return;
@@ -87,14 +120,18 @@ export class Player {
     if (guided) this.goTo(guided.index);
   }
 
-  /** The main button and the clicker: does what the prompt asks, hurries a step that plays, or goes on. */
+  /**
+   * Handles the main button or a presentation remote. Depending on the step's phase, it performs
+   * what the prompt asks for, skips to the end of the step, or moves to the next step.
+   */
   next(): void {
     const { guided } = this.state;
     if (!guided) return;
     if (guided.prompt === 'exit') return guided.script.onEnd?.(1);
     if (isInputPrompted(this.state)) {
       this.app.store.setState({ playing: true, notice: null });
-      // A press is kept for later, unless it would answer a prompt that the user may not have seen.
+      // If the worker is busy, remember the press and handle it later. Do not remember a press that
+      // would answer a prompt, because the user may not have seen that prompt yet.
       this.hasPendingPress = this.isBusy() && guided.phase !== 'waiting';
       if (!this.takesInput()) return;
     }
@@ -103,20 +140,29 @@ export class Player {
     else if (!turnDial(this.app, 1) && guided.step.onNext?.() !== true) this.move(guided, 1);
   }
 
-  /** Call when the step has something new to show that must not be missed either. */
+  /**
+   * Makes the main button ignore presses briefly once more. Call when the step shows another result
+   * that the user must not miss.
+   */
   renewVerdict(): void {
     this.verdictShownMs = 0;
     this.update({ isVerdictUnread: true });
   }
 
-  /** A lesson's main button: `next`, unless that would pass a step that is not on screen yet, or a new verdict. */
+  /**
+   * Handles a lesson's main button. Calls `next`, unless that would skip a step that is not on
+   * screen yet, or a verdict that has only just appeared.
+   */
   press(): void {
     const { guided, isSeeking } = this.state;
     if (guided?.phase === 'done' && guided.isVerdictUnread) return;
     if (!isSeeking || !isNarrated(this.state)) this.next();
   }
 
-  /** Shows the result of a step that has a `start`, without the wait, and stays on it. */
+  /**
+   * Jumps straight to the result of the current step, and stays there. Does nothing unless the step
+   * has a `start`.
+   */
   finish(): void {
     const { guided } = this.state;
     if (!guided?.step.start || guided.phase === 'done') return;
@@ -127,7 +173,10 @@ export class Player {
     if (phase === 'playing') this.load({ ...guided.step.start, at: stopAt! });
   }
 
-  /** Goes back a step. Returns false if the run is the user's, who goes back on the timeline. */
+  /**
+   * Goes back one step. Returns false if no script is playing or the script allows free input. The
+   * user then goes back with the timeline instead.
+   */
   back(): boolean {
     const { guided } = this.state;
     if (!guided || guided.script.inputMode === 'free') return false;
@@ -137,7 +186,10 @@ export class Player {
     return true;
   }
 
-  /** Offers the user's action to the prompt. Returns false if no prompt takes it, and the caller should apply it. */
+  /**
+   * Lets the current prompt handle an action of the user. Returns false if no prompt handles the
+   * action, in which case the caller should apply it.
+   */
   intercept(action: Action): boolean {
     const { guided, scenario } = this.state;
     guided?.step.beforeAction?.();
@@ -161,7 +213,10 @@ export class Player {
     this.app.store.setState({ playing: true });
   }
 
-  /** Call when the language changes. A script that has played by itself so far starts over, so that none of it is missed. */
+  /**
+   * Restarts a script in which the user has not acted yet, so that they miss none of its text. Call
+   * when the language changes.
+   */
   restartIfUntouched(): void {
     const { guided } = this.state;
     if (guided?.script.inputMode !== 'prompted' || this.isBusy()) return;
@@ -176,7 +231,10 @@ export class Player {
     return { stopAt, isSuspended };
   }
 
-  /** Call once per animation frame. Returns true while the step waits for real time to pass. */
+  /**
+   * Advances the current step. Call once per animation frame. Returns true while the step is
+   * waiting for real time to pass, so that the caller keeps the frame loop running.
+   */
   tick(elapsedMs: number): boolean {
     const { guided, playing, panel } = this.state;
     if (!guided || this.isBusy()) return false;
@@ -218,7 +276,8 @@ export class Player {
     const { start } = step;
     this.leaveStep();
     const stepGeneration = this.stepGeneration;
-    // A press made before a step that waits for one must not skip it unseen.
+    // Discard a remembered press if this step waits for a press. Otherwise the step would be
+    // skipped before the user saw it.
     if (step.prompt || (step.pauseMs === Infinity && !step.until)) this.hasPendingPress = false;
     const caption = step.caption ?? (start ? null : entered.caption);
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
@@ -241,8 +300,8 @@ export class Player {
       playheadBeforeRewind: null,
     });
     if (start?.run) {
-      const isThere = isSameRun(this.state.run, start.run) && this.session.playhead === start.at;
-      if (!isThere) actions.showRun(start.run, start.at);
+      const isAtStart = isSameRun(this.state.run, start.run) && this.session.playhead === start.at;
+      if (!isAtStart) actions.showRun(start.run, start.at);
     } else if (start) this.session.seek(start.at);
     this.isLoading = false;
   }
@@ -276,7 +335,8 @@ export class Player {
       const rewindMs = reducedMotion ? 0 : REWIND_MS;
       this.session.load({ ...run, mode: action.mode }, at, { savesBranch: true, rewindMs });
     } else if (!isInputPrompted(this.state)) performAsUser(this.app, action);
-    // The user's way to the run leads back to the prompt, so go to the session.
+    // Send the intervention directly to the session. The app's actions would pass it back to the
+    // prompt through `intercept`.
     else if (action.kind === 'repair')
       this.session.intervene([{ kind: 'heal', fibres: Object.keys(summary.cutPositions) }]);
     else if (action.kind === 'cut' || action.kind === 'invoke') this.session.intervene([action]);
@@ -286,9 +346,11 @@ export class Player {
   private skipWaiting(guided: Guided): void {
     const { stopAt, step, script } = guided;
     const isPrompted = script.inputMode === 'prompted';
-    // The step only loads its run. The second click of a double click must not skip what follows.
+    // Do nothing if the step only loads its run. Otherwise the second click of a double click would
+    // skip the following step.
     if (!isPrompted && stopAt === step.start?.at) return;
-    // Seeking now would make queued actions take effect at the later time.
+    // If the worker is busy or the step is about to end, remember the press for later. Seeking now
+    // would make queued actions take effect at the later time.
     if (this.isBusy() || this.isAtStop(guided)) this.hasPendingPress = true;
     else if (isHopByHop(this.state)) this.session.jumpToNextEvent(stopAt!);
     else if (!isPrompted) {
@@ -297,7 +359,10 @@ export class Player {
     }
   }
 
-  /** A result must not be told beside the picture of an earlier moment. */
+  /**
+   * Returns true while the metrics on screen are still from an earlier time. The step must not end
+   * then, or its caption would appear beside outdated metrics.
+   */
   private awaitsReadings(): boolean {
     const { readings, readingsAt } = this.state.timelineResults ?? {};
     const isBehind = !!readings && readingsAt !== this.session.playhead;
@@ -305,7 +370,7 @@ export class Player {
   }
 
   private finishOrExtend({ step, stopAt }: Guided, isMet: boolean): void {
-    const { checkInterval = TEST_EVERY, timeout = TIMEOUT } = step.until ?? {};
+    const { checkInterval = DEFAULT_CHECK_INTERVAL, timeout = DEFAULT_TIMEOUT } = step.until ?? {};
     if (isMet || this.stepExtension >= timeout) return this.finishStep(false);
     this.stepExtension += checkInterval;
     this.update({ stopAt: stopAt! + checkInterval });
@@ -315,7 +380,8 @@ export class Player {
     const { step, script, stepGeneration } = this.state.guided!;
     this.update({ phase: 'done', ...(step.isExercise && { stopAt: null }) });
     if (step.pauseMs === Infinity && script.inputMode !== 'prompted') {
-      // A press that was meant to skip the wait must not skip the result too.
+      // Discard a remembered press. It was meant to skip the wait, and must not also skip the
+      // result.
       this.hasPendingPress = false;
       this.app.store.setState({ playing: false, playheadBeforeRewind: null });
     }
@@ -367,7 +433,10 @@ export class Player {
     return step.question === question ? chosenOption : null;
   }
 
-  /** While the map shows an earlier moment, the first input only returns from it. */
+  /**
+   * Returns true if the player can handle input now. If the map is showing an earlier time to
+   * explain a violation, this returns to the present instead, and the input is ignored.
+   */
   private takesInput(): boolean {
     return !this.isBusy() && !leaveMoment(this.app.store, this.session);
   }

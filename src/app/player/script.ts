@@ -1,4 +1,7 @@
-/** What the player plays. The opening, lessons, talks, demos and a link's story are each compiled to a script. */
+/**
+ * The types of the scripts that the player plays. The opening (the introduction), lessons, talks,
+ * demos and a share link's narrated story are each compiled to a script.
+ */
 import type {
   Condition,
   Micros,
@@ -17,87 +20,140 @@ import type { Messages } from '../../ui/text/en.ts';
 
 export type StepAction =
   | Action
-  /** Rewinds to an earlier step that had a prompt, and plays the same interventions in another mode. */
+  /**
+   * Rewinds to an earlier step that had a prompt, and replays the same interventions in another
+   * mode.
+   */
   | { readonly kind: 'replay'; readonly mode: Mode; readonly fromStep: string };
 
-/** What the user is asked to do. `exit` stands on a script's closing step. */
+/** What the user is asked to do. `exit` is the prompt of a script's last step. */
 export type Prompt = 'next' | 'answer' | 'cut' | 'pay' | 'mode' | 'repair' | 'exit';
 
-/** The parts of the screen that a script can hold back or bring in. */
+/** The parts of the screen that a script can hide or reveal. */
 export type Control =
   | 'languages'
   | 'mode'
   | 'verdict'
   | 'refusals'
-  /** The count at a replica that reached no quorum, from the script's `missedQuorum.*` readings. */
+  /**
+   * The response count shown at a replica that failed to reach a quorum. The count comes from the
+   * script's `missedQuorum.*` readings.
+   */
   | 'missedQuorum'
   | 'convergence';
 
 export interface StepStart {
-  /** Defaults to the run on screen. */
+  /** The run to load. By default the step uses the run on screen. */
   readonly run?: Run;
   readonly at: Micros;
 }
 
 interface StepEnd {
+  /** The simulated time at which the step ends. */
   readonly at?: Micros;
-  /** Counted from the step's actions. */
+  /**
+   * The step's duration in simulated time, counted from the step's actions. It is used if `at` is
+   * not set.
+   */
   readonly after?: Micros;
-  /** The step plays on until these hold. They are tested at fixed times, so the frame rate cannot change the run. */
+  /**
+   * Conditions that must hold before the step ends. They are tested at fixed simulated times, so
+   * the frame rate cannot change the run.
+   */
   readonly conditions?: readonly Condition[];
   readonly checkInterval?: Micros;
   readonly timeout?: Micros;
 }
 
-/** What it returns is called when the player leaves the step. */
+/**
+ * A callback of a step. It may return a cleanup function, which is called when the player leaves
+ * the step.
+ */
 type StepHook = (arrival: { readonly keptRun: boolean }) => (() => void) | void;
 
 export interface Step {
   readonly id: string;
-  /** Without it, the step continues where the previous one stopped, and `goTo` cannot reach it. */
+  /**
+   * The run and time at which the step starts. A step without `start` continues where the previous
+   * step stopped, and `goTo` cannot jump to it.
+   */
   readonly start?: StepStart;
-  /** Asked on arriving from the previous step. If true, this step is shown as done, over the run on screen. */
+  /**
+   * Called when the player arrives from the previous step. If it returns true, the run on screen
+   * stays, and this step is shown as already done.
+   */
   readonly keepsRun?: () => boolean;
-  /** The step waits for this before it acts. */
+  /** What the user must do before the step performs its actions. */
   readonly prompt?: Prompt;
-  /** On screen during the prompt, if `start` would give the answer away. */
+  /** The run and time to show during the prompt, if showing `start` would reveal the answer. */
   readonly promptOver?: StepStart;
-  /** Judges what the user did at the prompt. True performs `actions`, a list replaces them, and a notice refuses. */
+  /**
+   * Decides how to handle the user's action at the prompt. Returning true performs the step's
+   * `actions`, and returning a list performs that list instead. Returning a notice rejects the
+   * action and shows the notice.
+   */
   readonly accept?: (
     action: Action,
     scenario: Scenario,
   ) => boolean | readonly StepAction[] | Notice;
-  /** The cables that the prompt asks to cut. They glow. */
+  /** The cables that the prompt asks the user to cut. The map highlights them. */
   readonly askedCables?: readonly string[];
   readonly actions?: readonly StepAction[];
-  /** Without it, the step is done as soon as it has acted. */
+  /** When the step ends. A step without `until` is done as soon as it has performed its actions. */
   readonly until?: StepEnd;
-  /** Real time to read the result before the next step. Infinity waits for a press. */
+  /**
+   * The real time for which the result is shown before the next step starts. With Infinity, the
+   * step waits for a press.
+   */
   readonly pauseMs?: number;
-  /** The step's result must not be missed, so the main button rests for a moment once it is on screen. */
+  /**
+   * True if the user must not miss the step's result. The main button then ignores presses briefly
+   * after the result appears.
+   */
   readonly isVerdict?: boolean;
-  /** A key into the script's text. Without it, the previous caption stays. */
+  /**
+   * The key of the step's caption in the script's texts. A step with neither `caption` nor `start`
+   * keeps the previous caption.
+   */
   readonly caption?: string;
-  /** The id of a prediction. Adjacent steps with the same question share the user's answer. */
+  /**
+   * The id of a question that asks the user for a prediction. Adjacent steps with the same question
+   * share the user's answer.
+   */
   readonly question?: string;
-  /** Defaults to what free play shows. */
+  /**
+   * The controls that are visible during the step, each optionally under conditions. By default the
+   * step shows the same controls as free play.
+   */
   readonly reveals?: readonly (Control | { control: Control; if: readonly Condition[] })[];
-  /** Once the step is done, the run is the user's to change and to play on. */
+  /** True if the user may change the run and keep playing it once the step is done. */
   readonly isExercise?: boolean;
-  /** In an exercise, the time that playback must reach exactly before it goes on. */
+  /**
+   * Returns the next time at which playback must stop exactly during an exercise, before it
+   * continues.
+   */
   readonly nextPause?: (state: ScriptState) => Micros;
+  /** Called before any action of the user is handled during this step. */
   readonly beforeAction?: () => void;
-  /** The step's diagram takes the map's room. */
+  /** True if the step's diagram is shown in place of the map. */
   readonly hidesMap?: boolean;
-  /** How many positions of the step's dial a clicker goes through. */
+  /**
+   * The number of positions of the step's dial (a slider) that a presentation remote steps through.
+   */
   readonly dialStops?: number;
-  /** Set if the browser's Back leads from this step to the one before. Otherwise Back leaves the script. */
+  /**
+   * True if entering the step adds a browser history entry, so that Back returns to the previous
+   * step. Otherwise Back leaves the script.
+   */
   readonly addsEntry?: boolean;
-  /** How a link names this step. */
+  /** The lesson and step that a share link records while this step is shown. */
   readonly lessonPlace?: LessonPlace;
   readonly onEnter?: StepHook;
   readonly onDone?: StepHook;
-  /** Called on a press once the step is done. If true, the step had more to show, and stays. */
+  /**
+   * Called when the user presses Next after the step is done. Returning true means that the step
+   * had more to show, and the player stays on the step.
+   */
   readonly onNext?: () => boolean;
 }
 
@@ -110,63 +166,82 @@ export interface CaptionText {
 }
 
 export interface Script {
-  /** Says which feature draws the script. The player does not read it. */
+  /** Identifies the feature that renders the script. The player itself does not read this field. */
   readonly kind: 'opening' | 'lesson' | 'demo' | 'recording' | 'counterexample' | 'story';
   readonly id: string;
   readonly steps: readonly Step[];
   /**
-   * What becomes of the user's changes to the run. `free`: they apply. `locked`: they are refused, but for an exercise or `accept`.
-   * `prompted`: they can only answer a prompt, Undo goes back a step, and nothing can be skipped.
+   * How the user's changes to the run are handled.
+   * - `free`: changes are applied.
+   * - `locked`: changes are rejected, except in an exercise or through a step's `accept`.
+   * - `prompted`: changes can only answer a prompt. Undo goes back a step, and nothing can be
+   *   skipped.
    */
   readonly inputMode: 'free' | 'locked' | 'prompted';
-  /** Loads components that stand where a lesson's do. */
+  /** Loads the components that this script shows in place of a lesson's components. */
   readonly loadStage?: () => Promise<object>;
-  /** The run and moment that the address and Share hold at every step, in place of those on screen. */
+  /**
+   * The run and time that the URL and the Share dialog use at every step, instead of the run and
+   * time on screen.
+   */
   readonly linkedMoment?: Pick<RunState, 'run' | 'summary'>;
-  /** The readings that conditions name, at the playhead. Null while they are being measured. */
+  /**
+   * Returns the readings (named measurements) that the steps' conditions refer to, at the playhead.
+   * Returns null while they are still being measured.
+   */
   readonly read?: (
     state: ScriptState,
     frame: Frame,
     previous: ReadingValues,
   ) => ReadingValues | null;
-  /** Words the caption for the main column. */
+  /** Returns the text of the caption for the main column. */
   readonly captionText?: (
     words: Messages,
     guided: Guided,
     run: Pick<RunState, 'scenario' | 'summary'>,
   ) => CaptionText;
-  /** Takes the place of the run's own Undo and Redo. */
+  /** The script's own undo and redo, which replace the run's Undo and Redo. */
   readonly editHistory?: Record<'undo' | 'redo', () => void>;
   readonly onStateChange?: (now: ScriptState, before: ScriptState) => void;
-  /** Called on going past the last step (1) or back from the first (-1). */
+  /** Called when the user goes past the last step (1) or back from the first step (-1). */
   readonly onEnd?: (direction: 1 | -1) => void;
-  /** `successor` is the script that replaces this one, or null for free play. */
+  /**
+   * Called when the player leaves the script. `successor` is the script that replaces it, or null
+   * for free play.
+   */
   readonly onExit?: (successor: Script | null) => void;
 }
 
 type Phase = 'waiting' | 'playing' | 'done';
 
+/** The player's state: the script that is playing, and the progress of its current step. */
 export interface Guided {
   readonly script: Script;
   readonly index: number;
   readonly step: Step;
-  /** Changes whenever a step is entered, even the same one again. */
+  /** A counter that changes whenever a step is entered, even if the same step is entered again. */
   readonly stepGeneration: number;
   readonly phase: Phase;
   readonly prompt: Prompt | null;
   readonly caption: string | null;
   readonly readings: ReadingValues;
   readonly chosenOption: number | null;
-  /** Which of the step's `dialStops` the clicker is at. */
+  /** The dial's current position, as an index below the step's `dialStops`. */
   readonly dialStop?: number;
-  /** True from entering a step that `isVerdict` until its result has been on screen for a moment. */
+  /**
+   * True from the start of a step with `isVerdict` until the step's result has been on screen for a
+   * moment.
+   */
   readonly isVerdictUnread: boolean;
-  /** The time that playback may not pass. Null during an exercise. */
+  /**
+   * The simulated time at which playback must stop, or null if there is no limit, as during an
+   * exercise.
+   */
   readonly stopAt: Micros | null;
 }
 
 export interface PlayerState {
-  /** Null in free play. */
+  /** The state of the script that is playing, or null in free play. */
   readonly guided: Guided | null;
 }
 

@@ -2,13 +2,16 @@ import { isHopByHop } from '../run/watched.ts';
 import type { State } from '../state/state.ts';
 import type { Guided } from './script.ts';
 
-/** True if a step that is done stays until the user goes on. */
+/**
+ * Returns true if a finished step waits for the user to press Next, instead of advancing
+ * automatically.
+ */
 export function waitsForPress(
   { script, index, step: { pauseMs = 0 } }: Guided,
   state: State,
 ): boolean {
   if (pauseMs === Infinity || (pauseMs > 0 && state.isPresenterPaced)) return true;
   const following = script.steps[index + 1];
-  const actsUnasked = following?.actions !== undefined && !following.prompt;
-  return isHopByHop(state) && (pauseMs > 0 || actsUnasked);
+  const nextStepActsAtOnce = following?.actions !== undefined && !following.prompt;
+  return isHopByHop(state) && (pauseMs > 0 || nextStepActsAtOnce);
 }

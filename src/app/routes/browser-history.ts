@@ -1,3 +1,9 @@
+/**
+ * Reads and writes the state that the app stores in each entry of the browser's history. After Back
+ * or Forward, comparing the new entry with the previous entry shows whether the run must be
+ * reloaded, or only another page opened.
+ */
+
 import type { Origin, PageView } from '../state/page.ts';
 
 /**
@@ -7,15 +13,23 @@ import type { Origin, PageView } from '../state/page.ts';
 interface HistoryEntryState {
   readonly visit?: number;
   readonly run?: number;
-  /** The state's `ownRunId` when the address was written. */
+  /** The store's `ownRunId` at the time when the entry's URL was written. */
   readonly ownRunId?: number | null | undefined;
-  /** True if the opening, which has no URL of its own, was playing at this entry. */
+  /**
+   * True if the opening (the introductory script) was playing at this entry. The opening has no URL
+   * of its own.
+   */
   readonly opening?: boolean;
   /** The number of open overlays that survive page navigation, such as presenter view. */
   readonly lasting?: number;
+  /** The screen to return to when the user closes the lesson, system or link of this entry. */
   readonly origin?: Origin | null | undefined;
+  /** The page's scroll position and expanded sections, which Back restores. */
   readonly view?: PageView | undefined;
-  /** True for a puzzle that closes to the entry before. */
+  /**
+   * True for a puzzle that was opened from another page of the app. Closing the puzzle then goes
+   * back one history entry.
+   */
   readonly isOpenedFromPage?: boolean;
 }
 
@@ -36,8 +50,9 @@ function nextNumber(): number {
 }
 
 /**
- * Call after browser navigation to find out what changed. 'link' means a new history entry, such as a pasted share
- * link. 'opening' means a return to the opening.
+ * Records the current history entry, and returns how it differs from the previous entry. Call after
+ * the browser has navigated. 'link' means a new entry, such as a pasted share link, and 'opening'
+ * means a return to the opening.
  */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;

@@ -1,7 +1,13 @@
-/** A figure's address: a link's fragment, and a query that says what to draw and which controls to offer. */
+/**
+ * Parses and builds the URL query of a figure, which is a small embeddable view of a run. The URL's
+ * fragment holds the run, and the query selects the view and the controls.
+ */
 import { queryIn } from '../../formats/link/address.ts';
 
-/** `scene` is whatever the lesson's step shows, and the map for a run. */
+/**
+ * The views that a figure can show. `scene` means the view that the lesson's step uses, or the map
+ * if the link is not a lesson.
+ */
 const FIGURE_VIEWS = ['scene', 'map', 'mechanism', 'sequence'] as const;
 export type FigureView = (typeof FIGURE_VIEWS)[number];
 
@@ -15,7 +21,10 @@ export interface FigureOptions {
   readonly controls: readonly FigureControl[];
 }
 
-/** With _Open_, a figure has five. */
+/**
+ * The maximum number of buttons that the query can ask for. A figure also always has an Open
+ * button.
+ */
 export const MAX_BUTTONS = 4;
 
 const DEFAULT_CONTROLS = 'mode,repair,play';
@@ -36,7 +45,7 @@ export type FigureProblem =
 export function parseFigureQuery(search: string): FigureOptions | FigureProblem {
   const query = queryIn(search);
   const name = query.get('figure') || 'scene';
-  const view = FIGURE_VIEWS.find((one) => one === name);
+  const view = FIGURE_VIEWS.find((candidate) => candidate === name);
   if (!view) return { kind: 'unknown', text: `figure=${name}` };
   const controls: FigureControl[] = [];
   for (const text of (query.get('controls') ?? DEFAULT_CONTROLS).split(',')) {

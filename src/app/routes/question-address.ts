@@ -1,10 +1,16 @@
-/** `?question=ID` opens an answer: to a question, or about a safeguard, a bug or a database. */
+/**
+ * The query parameter that opens a scripted answer, as in `?question=ID`. The id names a question,
+ * a safeguard, a bug or a database.
+ */
 const QUESTION_PARAMETER = 'question';
 
 export const questionQuery = (id: string): string =>
   `${QUESTION_PARAMETER}=${encodeURIComponent(id)}`;
 
-/** The address keeps an answer for as long as its scene plays. */
+/**
+ * Returns the question id in the URL, or null. The id stays in the URL for as long as the answer is
+ * playing.
+ */
 export const addressedQuestion = (): string | null =>
   new URLSearchParams(location.search).get(QUESTION_PARAMETER);
 

@@ -1,3 +1,8 @@
+/**
+ * Keeps the URL and the browser's history in sync with the app. The URL's fragment holds the run,
+ * and its query names the open page.
+ */
+
 import { readAddress } from '../../formats/link/address.ts';
 import type { App } from '../state/app.ts';
 import { pageIn, playgroundIn, addressOf } from '../state/destinations.ts';
@@ -17,7 +22,9 @@ import { inOpening } from '../player/guided.ts';
 
 const fragmentNow = (): string => location.hash.slice(1);
 
-/** The current URL with `page` in its query. Unrelated parameters are preserved verbatim. */
+/**
+ * Returns the current URL with `page` in its query. Unrelated parameters are preserved verbatim.
+ */
 function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
@@ -30,18 +37,25 @@ function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
   return address.href;
 }
 
-/** Takes out of the address what a chat or a mail has added. Returns a word in it that names nothing, if there is one. */
+/**
+ * Removes from the URL any characters that a chat or mail program has added to it. Returns the
+ * first query parameter that has no value and that the app does not recognize, if there is one.
+ */
 export function tidyAddress(): string | undefined {
   const { page, query, fragment } = readAddress(location.href);
   const address = `${page}${query && `?${query}`}${fragment ? `#${fragment}` : ''}`;
   history.replaceState(history.state, '', address);
-  // Other sites add parameters of their own, but each with a value.
+  // Report only parameters without a value. Other sites add parameters of their own, but those
+  // always have a value.
   return query
     .split('&')
     .find((part) => /^(?!embed$)[^=]+$/.test(part) && !pageIn(part) && !playgroundIn(part));
 }
 
-/** The app's access to the URL. When embedded it adds no history entries, since Back belongs to the host page. */
+/**
+ * Returns the object through which the app reads and writes the URL. An embedded app adds no
+ * history entries, since Back belongs to the host page.
+ */
 export function addressPort(app: () => App, embedded: boolean): AppPorts['address'] {
   return {
     read: fragmentNow,
@@ -55,9 +69,11 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
       app().save();
       const state = app().store.getState();
       const opening = inOpening(state);
-      // Until the user has acted, it is the address that opens something, and there is nothing to go back to.
+      // Add no entry before the user has interacted with the page. Until then only the URL opens
+      // things, so there is nothing to go back to.
       if (embedded || !(navigator.userActivation?.hasBeenActive ?? true)) return;
-      // Back could not restore a visit that is too large for the URL.
+      // Add no entry for a temporary run (not the user's own) that is too large for the URL,
+      // because Back could not restore that run.
       if (opening || state.ownRunId !== null || fragmentNow() !== '')
         pushRunEntry(urlOf(null), opening);
     },

@@ -18,19 +18,25 @@ import type { SettingChange } from '../state/state.ts';
 
 export interface ServiceDefaults {
   readonly model: ServiceModel;
-  /** The quorum parameters N, R and W. Null for Raft, which has no consistency levels. */
+  /**
+   * The quorum parameters N, R and W. The value is null for Raft, which has no consistency levels.
+   */
   readonly quorums: { readonly n: number; readonly read: number; readonly write: number } | null;
 }
 
 export interface DefaultsComparison {
   readonly serviceId: string;
+  /** The settings with this app's defaults. */
   readonly ours: ServiceDefaults;
+  /** The settings with the real database's defaults. */
   readonly shipped: ServiceDefaults;
+  /** The real database's options that apply to the service's mode. */
   readonly originals: readonly NamedUpstreamDefault[];
   /** Options that the scenario sets explicitly, so that neither our default nor the real system's applies. */
   readonly setByScenario: readonly UpstreamDefaultId[];
 }
 
+/** Returns the setting change that turns the real databases' defaults on or off. */
 export const shippedChange = (on: boolean): SettingChange => ({
   path: AS_SHIPPED,
   value: on || null,
@@ -41,7 +47,7 @@ const withShipped = (run: Run, on: boolean): Run => ({
   settings: [...run.settings, { path: AS_SHIPPED, value: on }],
 });
 
-function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
+function serviceDefaultsOf(run: Run, on: boolean): readonly ServiceDefaults[] {
   const resolved = resolveScenario(withShipped(run, on));
   if (!resolved.ok) return [];
   const scenario = resolved.value;
@@ -54,12 +60,13 @@ function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
 }
 
 /**
- * Compares this app's default settings with the real systems' defaults, for each service. Empty if the run is invalid.
+ * Compares this app's default settings with the real systems' defaults, for each service. Returns
+ * an empty list if the run is invalid.
  */
 export function compareDefaults(run: Run): readonly DefaultsComparison[] {
-  const shipped = numbersOf(run, true);
+  const shipped = serviceDefaultsOf(run, true);
   const own = asShippedExceptions(withShipped(run, true));
-  return numbersOf(run, false).flatMap((ours, i) => {
+  return serviceDefaultsOf(run, false).flatMap((ours, i) => {
     const { id, mode } = ours.model;
     const theirs = shipped[i];
     if (!theirs) return [];

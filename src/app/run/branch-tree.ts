@@ -1,50 +1,72 @@
-/** Arranges a run's branches as a tree. A branch that is a prefix of another is merged into it. */
+/**
+ * Turns a run's saved branches into the list that the user sees, and compares branches.
+ *
+ * A branch is an earlier version of the run, saved when the user rewound and acted differently, or
+ * changed the mode, settings or seed. Many saved branches are redundant, so identical branches are
+ * merged, and a branch that is a prefix of another is merged into the longer branch. Branches with
+ * different names are never merged. Each remaining branch is then attached to the branch with which
+ * it shares the longest history.
+ */
 import { builtIn, isSameRunPart, sameUntil } from '../../engine/internal.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/internal.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 
 export interface BranchNode {
-  /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
+  /**
+   * The branch's 1-based number, in order of creation. The number does not depend on which branch
+   * is on screen.
+   */
   readonly number: number;
-  /** Ids of the saved branches that this node stands for, newest first. Empty for a run not yet saved. */
+  /**
+   * The ids of the saved branches that were merged into this node, newest first. The list is empty
+   * for a run that has not been saved yet.
+   */
   readonly branchIds: readonly number[];
   readonly name: string | null;
   readonly run: Run;
   readonly playedUntil: Micros;
   readonly onScreen: boolean;
-  /** Where this branch forks: its parent's row in the list, and the time. Null for the root. */
+  /**
+   * Where this branch forks from its parent: the parent's row in the list, and the simulated time.
+   * The value is null for the root.
+   */
   readonly forkPoint: { readonly row: number; readonly at: Micros } | null;
 }
 
-const SYSTEM = ['scenario', 'mode', 'settings', 'seed'] as const;
+const SETUP_FIELDS = ['scenario', 'mode', 'settings', 'seed'] as const;
 
 export function modeOfRun({ mode, scenario }: Run): Mode | undefined {
   const written = typeof scenario === 'string' ? builtIn(scenario) : scenario;
   return mode ?? (written && mainService(written).mode);
 }
 
-const isSamePart = (part: (typeof SYSTEM)[number], a: Run, b: Run): boolean =>
+const isSamePart = (part: (typeof SETUP_FIELDS)[number], a: Run, b: Run): boolean =>
   part === 'mode' ? modeOfRun(a) === modeOfRun(b) : isSameRunPart(a[part], b[part]);
 
-/** The time up to which two runs are identical. Infinity if they never diverge. */
+/**
+ * Returns the simulated time up to which two runs are identical, or Infinity if they never diverge.
+ */
 export function divergenceTime(a: Run, b: Run): Micros {
-  if (SYSTEM.some((part) => !isSamePart(part, a, b))) return 0;
+  if (SETUP_FIELDS.some((part) => !isSamePart(part, a, b))) return 0;
   return sameUntil(a.interventions, b.interventions);
 }
 
-/** `number` is Infinity until one of its saved branches has one. */
+/**
+ * A node whose position in the tree is not known yet. Its `number` is Infinity until it gets a
+ * number from a merged branch or from its age.
+ */
 type UnplacedBranch = Omit<BranchNode, 'forkPoint'>;
 
 /**
  * True for a branch that is not worth listing: it has no name, fixed number or interventions, and the user left it by changing
  * the scenario, mode, settings or seed.
  */
-const isTrial = ({ name, number, run }: Branch, next: Run): boolean =>
+const isNotWorthListing = ({ name, number, run }: Branch, next: Run): boolean =>
   name === null &&
   number === undefined &&
   run.interventions.length === 0 &&
-  SYSTEM.some((part) => !isSamePart(part, next, run));
+  SETUP_FIELDS.some((part) => !isSamePart(part, next, run));
 
 /** Orders branches by when they were first saved, oldest first. Unsaved branches come last. */
 const byAge = (a: UnplacedBranch, b: UnplacedBranch): number =>
@@ -56,25 +78,25 @@ function distinct(
   playedUntil: Micros,
   branches: readonly Branch[],
 ): readonly UnplacedBranch[] {
-  const lines: UnplacedBranch[] = [
+  const nodes: UnplacedBranch[] = [
     { number: Infinity, branchIds: [], name: null, run, playedUntil, onScreen: true },
   ];
   for (const [i, branch] of [...branches.entries()].toReversed()) {
-    if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
+    if (isNotWorthListing(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil, number = Infinity } = branch;
-    // An entry has one name, so a branch with another name stays apart.
-    const open = lines.filter((one) => name === null || [null, name].includes(one.name));
-    // Find an entry in `lines` that this branch duplicates: an identical run if there is one, otherwise the oldest
-    // entry that has this branch as a prefix.
-    const line =
-      open.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
-      open
+    // A node has only one name, so do not merge this branch into a node with a different name.
+    const candidates = nodes.filter((node) => name === null || [null, name].includes(node.name));
+    // Find a node that this branch duplicates: an identical run if there is one, and otherwise the
+    // oldest node that has this branch as a prefix.
+    const match =
+      candidates.find((node) => divergenceTime(node.run, branch.run) === Infinity) ??
+      candidates
         .filter(
-          (one) => shownUntil <= Math.min(divergenceTime(one.run, branch.run), one.playedUntil),
+          (node) => shownUntil <= Math.min(divergenceTime(node.run, branch.run), node.playedUntil),
         )
         .toSorted(byAge)[0];
-    if (!line) {
-      lines.push({
+    if (!match) {
+      nodes.push({
         number,
         branchIds: [id],
         name,
@@ -84,22 +106,25 @@ function distinct(
       });
       continue;
     }
-    lines[lines.indexOf(line)] = {
-      ...line,
-      number: Math.min(line.number, number),
-      branchIds: [...line.branchIds, id],
-      name: line.name ?? name,
-      playedUntil: Math.max(line.playedUntil, shownUntil),
+    nodes[nodes.indexOf(match)] = {
+      ...match,
+      number: Math.min(match.number, number),
+      branchIds: [...match.branchIds, id],
+      name: match.name ?? name,
+      playedUntil: Math.max(match.playedUntil, shownUntil),
     };
   }
   const last = Math.max(0, ...branches.map(({ number = 0 }) => number));
-  const aged = lines.filter(({ number }) => number === Infinity).toSorted(byAge);
-  return lines.map((line) =>
-    aged.includes(line) ? { ...line, number: last + aged.indexOf(line) + 1 } : line,
+  const aged = nodes.filter(({ number }) => number === Infinity).toSorted(byAge);
+  return nodes.map((node) =>
+    aged.includes(node) ? { ...node, number: last + aged.indexOf(node) + 1 } : node,
   );
 }
 
-/** The fewest saved branches that give the same list, oldest first, each with its number fixed. */
+/**
+ * Returns the smallest set of saved branches that produces the same list on screen, oldest first.
+ * Each returned branch has its number stored in it.
+ */
 export function listedBranches(
   run: Run,
   playedUntil: Micros,
@@ -114,7 +139,8 @@ export function listedBranches(
   }));
   const { number, name } = shown!;
   if (others.length === 0 && name === null) return [];
-  // This stands for the run on screen, and does not change as it plays.
+  // Add an entry for the run on screen, to keep its number and name. The entry does not depend on
+  // the playhead, so it stays the same during playback.
   const id = Math.max(...branches.map((branch) => branch.id)) + 1;
   const own = { id, number, name, run, leftAt: 0, shownUntil: run.interventions.at(-1)?.at ?? 0 };
   return [...listed, own].toSorted((a, b) => a.number - b.number);
@@ -134,15 +160,18 @@ export function branchTree(
   const waiting = others.toSorted(
     (a, b) => divergenceTime(run, b.run) - divergenceTime(run, a.run),
   );
-  for (const line of waiting) {
-    const partitions = placed.map((other) => divergenceTime(other.run, line.run));
-    const at = Math.max(...partitions);
-    placed.push({ ...line, forkPoint: { row: partitions.indexOf(at), at } });
+  for (const node of waiting) {
+    const forkTimes = placed.map((other) => divergenceTime(other.run, node.run));
+    const at = Math.max(...forkTimes);
+    placed.push({ ...node, forkPoint: { row: forkTimes.indexOf(at), at } });
   }
   return placed;
 }
 
-/** True if `run` has another mode or other settings than `other`, and no action that `other` lacks. */
+/**
+ * Returns true if `run` differs from `other` in its mode or settings, and has no intervention that
+ * `other` lacks.
+ */
 const isUnderOtherMode = (run: Run, other: Run): boolean =>
   isSamePart('scenario', run, other) &&
   isSamePart('seed', run, other) &&
@@ -150,26 +179,27 @@ const isUnderOtherMode = (run: Run, other: Run): boolean =>
   sameUntil(run.interventions, other.interventions) >= (run.interventions.at(-1)?.at ?? -1);
 
 /**
- * The branches for a share link, oldest first. It leaves out the one on screen, and those that the user left only by
- * changing the mode, which the recipient can do too.
+ * Returns the branches to include in a share link, oldest first. Omits the branch on screen. Also
+ * omits unnamed branches that differ from a newer branch only in mode or settings, since the
+ * recipient can make that change too.
  */
 export function otherBranches(
   run: Run,
   playedUntil: Micros,
   branches: readonly Branch[],
 ): readonly Branch[] {
-  const lines = distinct(run, playedUntil, branches);
-  // The newest of the branches with the same actions stands for all of them.
-  const listed = lines.filter(
-    (line, index) =>
-      !line.onScreen &&
-      (line.name !== null ||
-        !lines.slice(0, index).some((newer) => isUnderOtherMode(line.run, newer.run))),
+  const nodes = distinct(run, playedUntil, branches);
+  // Of several branches with the same interventions, keep only the newest.
+  const listed = nodes.filter(
+    (node, index) =>
+      !node.onScreen &&
+      (node.name !== null ||
+        !nodes.slice(0, index).some((newer) => isUnderOtherMode(node.run, newer.run))),
   );
   return branches.flatMap((branch) => {
-    const line = listed.find((one) => one.branchIds[0] === branch.id);
-    const { id, run: its, leftAt, shownUntil } = branch;
-    return line ? [{ id, name: line.name, run: its, leftAt, shownUntil }] : [];
+    const node = listed.find((candidate) => candidate.branchIds[0] === branch.id);
+    const { id, run: branchRun, leftAt, shownUntil } = branch;
+    return node ? [{ id, name: node.name, run: branchRun, leftAt, shownUntil }] : [];
   });
 }
 
@@ -182,24 +212,27 @@ export interface RunDifference {
   readonly moved: readonly { readonly intervention: Intervention; readonly timeShift: Micros }[];
 }
 
-/** A key for comparing interventions. It ignores their time, the order of their links and where each link is cut. */
+/**
+ * Returns a key for comparing interventions. The key ignores the intervention's time, the order of
+ * its links and where each link is cut.
+ */
 const untimedKey = (intervention: Intervention): string =>
   intervention.kind === 'cut' || intervention.kind === 'heal'
     ? `${intervention.kind} ${intervention.fibres.toSorted().join(' ')}`
     : JSON.stringify({ ...intervention, at: 0 });
 
-export function runDifference(here: Run, there: Run): RunDifference {
-  const setupDifference = SYSTEM.find((part) => !isSamePart(part, here, there)) ?? null;
+export function runDifference(current: Run, otherRun: Run): RunDifference {
+  const setupDifference = SETUP_FIELDS.find((part) => !isSamePart(part, current, otherRun)) ?? null;
   const only = (a: Run, b: Run): Intervention[] =>
     a.interventions.filter(
       (intervention) => !b.interventions.some((other) => isSameRunPart(intervention, other)),
     );
-  const left = only(there, here);
+  const left = only(otherRun, current);
   const moved: RunDifference['moved'][number][] = [];
-  const alone = only(here, there).filter((intervention) => {
-    const at = left.findIndex((other) => untimedKey(other) === untimedKey(intervention));
-    if (at < 0) return true;
-    const [other] = left.splice(at, 1);
+  const alone = only(current, otherRun).filter((intervention) => {
+    const index = left.findIndex((other) => untimedKey(other) === untimedKey(intervention));
+    if (index < 0) return true;
+    const [other] = left.splice(index, 1);
     moved.push({ intervention, timeShift: other!.at - intervention.at });
     return false;
   });

@@ -33,18 +33,24 @@ export interface InjectedBugGroup {
   readonly protocol: BugProtocol;
   readonly modes: readonly Mode[];
   readonly names: readonly InjectedBugName[];
-  /** The enabled bug. Null if there is none, or if this group's protocol is not the one running. */
+  /**
+   * The enabled bug. The value is null if no bug is enabled, or if this group's protocol is not
+   * running.
+   */
   readonly enabledBug: InjectedBugName | null;
-  /** The mode to switch to so that this group's bugs take effect. Null if `protocol` is already running. */
+  /**
+   * The mode to switch to so that this group's bugs take effect, or null if `protocol` is already
+   * running.
+   */
   readonly requiredMode: Mode | null;
 }
 
 const hasDatatype = ({ keys = {} }: Pick<ServiceSettings, 'keys'>, kind: Bug['kind']): boolean =>
-  Object.values(keys).some((one) => one.kind === kind);
+  Object.values(keys).some((settings) => settings.kind === kind);
 
 /**
- * The services that an injected bug affects: all that use its data type (`kind`), or the main service if `kind` is
- * unset.
+ * Returns the services that an injected bug affects: all services that use the bug's data type
+ * (`kind`), or the main service if `kind` is unset.
  */
 function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): readonly string[] {
   if (kind === undefined) return [mainServiceOf(scenario).id];
@@ -73,14 +79,14 @@ const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =
   );
 
 /**
- * Returns the mode and settings needed to turn on Paxos for the injected bug `name`. Null if it is not a Paxos bug, or
- * if Paxos is already on for reads and writes.
+ * Returns the mode and settings needed to turn on Paxos for the injected bug `name`. Returns null
+ * if the bug is not a Paxos bug, or if Paxos is already on for reads and writes.
  */
 export function paxosSetupFor(
   run: Run,
   name: InjectedBugName | null,
 ): { readonly mode: Mode; readonly changes: readonly SettingChange[] } | null {
-  const bug = BUGS.find((one) => one.name === name);
+  const bug = BUGS.find((candidate) => candidate.name === name);
   const resolved = resolveScenario(run);
   if (!bug || !isOfPaxos(bug) || !resolved.ok) return null;
   const { id, settings } = mainServiceOf(resolved.value);
@@ -92,7 +98,10 @@ export function paxosSetupFor(
   return { mode: bug.profile.modes[0]!, changes };
 }
 
-/** The safeguards that are on in `scenario`, and off in the runs that expose the bug. */
+/**
+ * Returns the safeguards that may hide the bug `name`. These are on in `scenario`, but off in the
+ * runs that are known to expose the bug.
+ */
 export function safeguardsHiding(name: InjectedBugName, scenario: Scenario): SafeguardState[] {
   const {
     raft,
@@ -101,10 +110,10 @@ export function safeguardsHiding(name: InjectedBugName, scenario: Scenario): Saf
   } = BUGS.find((bug) => bug.name === name)!.profile;
   const { id: service, settings } = mainServiceOf(scenario);
   const exposing = { ...settings, raft, dynamo, ...(readRepair && { readRepair }) };
-  const there = safeguardsOf({ services: { [service]: exposing } }, { service });
+  const exposingSafeguards = safeguardsOf({ services: { [service]: exposing } }, { service });
   const off = isScriptedBug(name)
     ? safeguardsOffFor(name)
-    : there.flatMap(({ id, isOn }) => (isOn ? [] : id));
+    : exposingSafeguards.flatMap(({ id, isOn }) => (isOn ? [] : id));
   return safeguardsOf(scenario, { service }).filter(({ id, isOn }) => isOn && off.includes(id));
 }
 
@@ -141,7 +150,10 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
   });
 }
 
-/** The setting changes that enable this bug and disable the protocol's other bugs. A null name disables all. */
+/**
+ * Returns the setting changes that enable the bug `name` and disable the protocol's other bugs. If
+ * `name` is null, the changes disable all of the protocol's bugs.
+ */
 export function enableBugChanges(
   run: Run,
   protocol: BugProtocol,
@@ -149,7 +161,7 @@ export function enableBugChanges(
 ): SettingChange[] {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return [];
-  const bug = BUGS.find((one) => one.name === name);
+  const bug = BUGS.find((candidate) => candidate.name === name);
   const others = disableBugsChanges(run).filter((change) =>
     change.path.endsWith(`.${protocol}.bug`),
   );
@@ -158,7 +170,7 @@ export function enableBugChanges(
     path: path(id, protocol),
     value: name,
   }));
-  const isMade = (one: SettingChange): boolean => made.some((change) => change.path === one.path);
+  const isMade = (other: SettingChange): boolean => made.some((change) => change.path === other.path);
   return [...others.filter((other) => !isMade(other)), ...made];
 }
 
@@ -175,8 +187,9 @@ export function disableBugsChanges(run: Run): SettingChange[] {
 }
 
 /**
- * A bug that the run's strategy enables cannot be removed while that strategy is selected. So this deselects the
- * strategy, and applies its other settings one by one.
+ * Returns the changes that deselect the run's strategy (a named group of settings), if the strategy
+ * enables a bug that is being removed. The bug would otherwise stay on. The strategy's other
+ * settings are then applied individually.
  */
 function replacementOfStrategy(
   run: Run,

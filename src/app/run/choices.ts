@@ -1,4 +1,12 @@
-/** Maps a system's option buttons and sliders to run settings, and infers the active option from those settings. */
+/**
+ * Maps a system's option buttons and sliders to run settings, and infers the selected option from
+ * those settings. A system is a scenario that models a real service.
+ *
+ * The selection is not stored anywhere: a run holds only settings, so that share links and undo
+ * need nothing extra. An option may name a strategy, which is a group of settings that the scenario
+ * defines. A run has at most one strategy, so picking an option must keep those settings of the
+ * previous strategy that belong to other controls.
+ */
 import { MODES, STRATEGY, isSameRunPart, valueAt, viewOf } from '../../engine/internal.ts';
 import type { Mode, Scenario, Setting, SystemRecord, View } from '../../engine/internal.ts';
 import type { SettingChange, State } from '../state/state.ts';
@@ -52,7 +60,7 @@ function choicesOf(
   const options = ids.map((id): ControlOption => {
     const settings = strategyIn(baseScenario, id);
     if (settings) return { id, settings, strategy: id };
-    const mode = MODES.find((each) => each === id);
+    const mode = MODES.find((candidate) => candidate === id);
     return mode
       ? { id, mode, settings: [{ path: modePath(scenario), value: mode }] }
       : { id, settings: [] };
@@ -64,16 +72,16 @@ export const choicesInView = (record: SystemRecord, scenario: Scenario): Control
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
 /**
- * The options to compare side by side: those listed for the displayed key, else for the system, else every consistency
- * mode.
+ * Returns a control with the options to compare side by side. These are the options listed for the
+ * displayed key, or else the system's options, or else every consistency mode.
  */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
-  const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
+  const ids = offered.find((list) => list !== undefined && list.length > 0) ?? MODES;
   return choicesOf(record, ids, scenario);
 }
 
-/** The option that selects `mode` and changes nothing else, if there is one. */
+/** Returns the option that selects `mode` and changes nothing else, if there is one. */
 export const optionForMode = (control: Control, scenario: Scenario, mode: Mode) =>
   control.options.find(({ settings }) =>
     isSameRunPart(settings, [{ path: modePath(scenario), value: mode }]),
@@ -112,14 +120,17 @@ const isWrittenIn = ({ baseScenario, options }: Control, path: string): boolean 
     ),
   );
 
-/** The default value of the scenario field at `path`, used when the selected option does not set it. */
+/**
+ * Returns the default value of the scenario field at `path`. The default applies when the selected
+ * option does not set the field.
+ */
 const usualValue = (control: Control, path: string): unknown =>
   valueAt((isWrittenIn(control, path) && control.original) || control.baseScenario, path);
 
 const valueUnder = (control: Control, { settings }: ControlOption, path: string): unknown =>
   settings.findLast((setting) => setting.path === path)?.value ?? usualValue(control, path);
 
-/** The option that matches the run's settings, or undefined if none does. */
+/** Returns the option that matches the run's settings, or undefined if none does. */
 export function optionInForce(control: Control, state: Chosen): ControlOption | undefined {
   const { options } = control;
   const { run, scenario } = state;
@@ -160,10 +171,11 @@ export function changesTo(
   // option.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  // The settings of the preset that this option selects. Undefined if the scenario has no such preset.
+  // The settings of the strategy that this option selects, or undefined if the scenario has no such
+  // strategy.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // Settings from the previously selected strategy that are unrelated to this control, and so must be kept.
+  // The settings of the previous strategy that are unrelated to this control, and so must be kept.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

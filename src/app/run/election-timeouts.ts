@@ -1,20 +1,27 @@
-/** The change of settings that gives a run other election timeouts, and the same leader. */
+/**
+ * Builds the setting changes that give a run different Raft election timeouts while keeping the
+ * same leader.
+ */
 import { FIRST_LEADER } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 
 const isElectionTimeout = (path: string): boolean => path.includes('.raft.electionTimeout');
 
-/** Who led when the first fault was made. */
-const leaderOfFaults = ({ interventions }: Run): string | undefined =>
+/** Returns the host that was the leader when the user injected the first fault. */
+const leaderAtFirstFault = ({ interventions }: Run): string | undefined =>
   interventions.find(({ meant }) => meant?.ledBy)?.meant?.ledBy?.host;
 
 /**
- * A timeout is drawn from `min` up to twice that, as in the Raft paper and etcd. A long one can end the first election
- * too late for a transfer of leadership before the first fault, so that fault's leader stands first.
+ * Returns the changes that set the election timeout to a range from `min` to twice `min`, as in the
+ * Raft paper and etcd.
+ *
+ * The changes also make the host that led at the first fault the initial leader. With a long
+ * timeout, the first election could otherwise end too late to transfer leadership to that host
+ * before the fault.
  */
 export function timeoutChanges(run: Run, service: string, min: Micros): SettingChange[] {
-  const leader = leaderOfFaults(run);
+  const leader = leaderAtFirstFault(run);
   return [
     { path: `services.${service}.raft.electionTimeoutMin`, value: min },
     { path: `services.${service}.raft.electionTimeoutMax`, value: 2 * min },
@@ -22,6 +29,9 @@ export function timeoutChanges(run: Run, service: string, min: Micros): SettingC
   ];
 }
 
-/** The first leader that a run's own timeouts call for, if any. */
+/**
+ * Returns the host that must be the initial leader because the run sets its own election timeouts.
+ * Returns undefined if there is no such host.
+ */
 export const leaderUnderTimeouts = (run: Run): string | undefined =>
-  run.settings.some(({ path }) => isElectionTimeout(path)) ? leaderOfFaults(run) : undefined;
+  run.settings.some(({ path }) => isElectionTimeout(path)) ? leaderAtFirstFault(run) : undefined;

@@ -1,4 +1,7 @@
-/** Runs to fall back to if the current one crashes. Each is tried once, and a fresh run comes last. */
+/**
+ * Remembers the runs to fall back to if the current run crashes. Each is tried once, newest first,
+ * and a fresh run is the last resort.
+ */
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
 export class FallbackRuns {
@@ -15,12 +18,19 @@ export class FallbackRuns {
     this.checkpoints = before ? [before] : [];
   }
 
-  /** Call before an intervention. Saves the run as a fallback, in case the intervention crashes the simulation. */
+  /**
+   * Saves the run as a fallback, in case the next intervention crashes the simulation. Call before
+   * each intervention.
+   */
   saveBeforeIntervention(before: RunCheckpoint): void {
     this.checkpoints = [...this.checkpoints.slice(0, 1), before];
   }
 
-  /** A user's code may fail any number of times, so that does not use up the fresh run. */
+  /**
+   * Removes and returns the next run to try, or null if none is left. A failure in a user's own
+   * code (`isUserCode`) does not use up the fresh run, because such code may fail any number of
+   * times.
+   */
   next(
     isUserCode = false,
   ): { readonly checkpoint: RunCheckpoint; readonly isFresh: boolean } | null {

@@ -9,14 +9,17 @@ export function setIntervention(what: SetWhat, id: string, value: number): Untim
   return { kind: 'set', path: setPath({ what, id }), value: rounded };
 }
 
-/** The link's typical one-way latency, including active faults. */
+/** Returns the link's typical one-way latency, including the delay added by active faults. */
 export function crossingNow({ latency }: Fibre, fault: FibreFault | undefined): Micros {
   const usual = typicalLatency(latency);
   if (!fault) return usual;
   return (fault.stormUntil === null ? usual : usual * STORM_SLOWER) + fault.extra;
 }
 
-/** The link's current loss probability, including the extra loss during a storm (a temporary fault). */
+/**
+ * Returns the link's current loss probability, including the extra loss during a storm (a temporary
+ * fault).
+ */
 export function losingNow({ loss: usual = 0 }: Fibre, fault: FibreFault | undefined): number {
   if (!fault) return usual;
   return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_LOSS);

@@ -5,6 +5,7 @@ import { playedInterventions } from '../../engine/internal.ts';
 export { enabledBugs } from '../../worker/shared/groups.ts';
 export { hostsDown } from '../../engine/internal.ts';
 
+/** Returns true if any link is in a storm, a temporary fault that adds delay and loss. */
 export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
 
@@ -16,7 +17,7 @@ export const anyBroken = ({
   faults.blocked.length + faults.held.length > 0 ||
   [cutPositions, faults.hosts, faults.fibres].some((broken) => Object.keys(broken).length > 0);
 
-const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
+const NETWORK_FAULT_KINDS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
 
 /**
  * True if a network fault was injected at or before the playhead. If so, the measured latencies are not those of a
@@ -28,5 +29,5 @@ export const wasCut = ({
   summary,
 }: Pick<State, 'run' | 'scenario' | 'summary'>): boolean =>
   playedInterventions(scenario, run).some(
-    ({ kind, at }) => at <= summary.time && DISTURBS.has(kind),
+    ({ kind, at }) => at <= summary.time && NETWORK_FAULT_KINDS.has(kind),
   );

@@ -1,15 +1,24 @@
 import type { Micros } from '../../engine/internal.ts';
 
-/** The opening's seed, chosen so that host `bkc` is the first leader and no request fails before the partition. */
+/**
+ * The seed of the opening, the introduction for new users. The seed is chosen so that host `bkc` is
+ * the first leader and no request fails before the partition.
+ */
 export const OPENING_SEED = 7;
 
 /** The Raft leader when the opening starts. It is a constant so that the prerendered first frame can show it. */
 export const OPENING_LEADER = 'bkc';
 
-/** Simulated time at which playback starts. The first second is spent electing a leader. */
+/**
+ * The simulated time at which playback starts. The first second is skipped, because it is spent
+ * electing a leader.
+ */
 export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 
-/** By this time every built-in scenario has elected a leader. */
+/**
+ * The simulated time at which the other built-in scenarios start. By this time each of them has
+ * elected a leader.
+ */
 export const SCENARIO_OPENS_AT = 2_000_000;

@@ -1,6 +1,9 @@
 import type { State } from '../state/state.ts';
 
-/** When the user's latest anomaly was due, if a window that has ended leaves it out. */
+/**
+ * Returns the time of the latest anomaly in one of the user's own requests, if that anomaly comes
+ * after the end of the measured time window. Otherwise returns null.
+ */
 function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | null {
   const { until } = outcomes.window;
   const own = wholeRun.example;
@@ -9,8 +12,9 @@ function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | n
 }
 
 /**
- * Whether the figures should count the whole run after a change of state. They follow the user's latest
- * experiment: a new fault shows its window, and an own anomaly after the repair shows the whole run.
+ * Returns the new value of `showWholeRun` after a state change, so that the metrics follow the
+ * user's latest experiment. A new fault limits the metrics to that fault's time window. An anomaly
+ * in one of the user's own requests after the repair extends them to the whole run.
  */
 export function wantsWholeRun(now: State, before: State): boolean {
   if (now.summary === before.summary) return now.showWholeRun;

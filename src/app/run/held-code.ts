@@ -2,7 +2,10 @@ import { protocolSourcesIn } from '../../engine/internal.ts';
 import type { App } from '../state/app.ts';
 import type { Notice } from '../state/state.ts';
 
-/** Calls `open` at once or, if any part of `content` holds a user's protocol, when the user has agreed to run it. */
+/**
+ * Calls `open` at once, unless `content` contains a user's protocol code. In that case, shows a
+ * notice that asks for permission, and calls `open` only when the user agrees to run the code.
+ */
 export function openOrHoldCode(
   { store }: Pick<App, 'store'>,
   content: NonNullable<Notice['heldCode']>['link'] & { readonly steps?: readonly object[] },

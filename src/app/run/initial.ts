@@ -16,7 +16,7 @@ import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 import { STANDING } from './pace.ts';
 import type { Preferences, State } from '../state/state.ts';
 
-/** What every new playground run has, besides its traffic. */
+/** The settings of every new playground run, apart from its traffic level. */
 export const STANDARD_SETTINGS: Run['settings'] = [{ path: HEDGED_REQUESTS, value: true }];
 
 export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
@@ -30,7 +30,10 @@ export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   };
 }
 
-/** The opening's run, with no faults, at the time when a leader has been elected. */
+/**
+ * Returns a checkpoint of the introduction's run, with no faults, at the time when a leader has
+ * been elected.
+ */
 export function freshCheckpoint(): RunCheckpoint {
   const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
   return { run, playhead: CURTAIN, playedUntil: CURTAIN, branches: [], undone: [] };
@@ -73,7 +76,7 @@ const NO_OUTCOMES: RunSummary['outcomes'] = {
   example: null,
 };
 
-function restingMeters({ sites, hosts }: Scenario): Meters {
+function emptyMeters({ sites, hosts }: Scenario): Meters {
   const byPlace = sites.map(() => NONE);
   return {
     operations: { invoked: 0, ok: 0, declined: 0, failed: 0, unknown: 0 },
@@ -147,7 +150,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
       return [{ ...phone, ...status, session: UNCHECKED }];
     }),
     leader: null,
-    meters: restingMeters(scenario),
+    meters: emptyMeters(scenario),
     quorumProgress: null,
   };
 }

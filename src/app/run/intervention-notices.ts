@@ -11,12 +11,16 @@ export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>
 ): intervention is Exclude<Act, { readonly kind: VisibleInterventionKind }> =>
   !SHOWN.includes(intervention.kind);
 
-/** The notice that confirms an intervention and offers Undo, or null if the effect is already visible on screen. */
+/**
+ * Returns the notice that confirms an intervention and offers Undo, or null if the effect is
+ * already visible on screen.
+ */
 export const doneNotice = (intervention: UntimedIntervention): Notice | null =>
   needsFaultNotice(intervention)
     ? { key: 'handDone', parameters: {}, action: 'undo', intervention }
     : null;
 
+/** Returns the notice that an intervention had no effect. */
 export const nothingNotice = (intervention: UntimedIntervention | null): Notice =>
   intervention === null || intervention.kind === 'invoke'
     ? { key: 'changesNothing', parameters: {} }

@@ -1,4 +1,7 @@
-/** The layouts that the page offers for a run, and the change of settings that adopts one. */
+/**
+ * Lists the replica layouts that the user can choose for a run, and builds the setting changes that
+ * apply a layout.
+ */
 import {
   FIRST_LEADER,
   REPLICAS,
@@ -11,21 +14,29 @@ import type { Run, ReplicaLayout } from '../../engine/internal.ts';
 import { leaderUnderTimeouts } from './election-timeouts.ts';
 import type { SettingChange } from '../state/state.ts';
 
-/** One data centre, two, three small ones, two with a tie-breaker, and three full ones. */
+/**
+ * The layouts for a map with three data centres. Each digit is the number of replicas in one data
+ * centre. In order: one data centre, two, three with one replica each, two with a tie-breaker, and
+ * three with three replicas each.
+ */
 const ACROSS_CITIES = ['300', '330', '111', '221', '333'];
 
-/** The map's usual choices, and then `current` if it is none of them. */
+/** Returns the map's standard layouts, followed by the current layout if it is not one of them. */
 export function offeredLayouts({ map, counts }: ReplicaLayout): ReplicaLayout[] {
   const usual = map.hasRacks
     ? ACROSS_CITIES
-    : growingLayouts(map).map((one) => one.counts.join(''));
+    : growingLayouts(map).map((layout) => layout.counts.join(''));
   return [...new Set([...usual, counts.join('')])].map((digits) => ({
     map,
     counts: Array.from(digits, Number),
   }));
 }
 
-/** Another layout draws other election timeouts. Without a fixed leader, its latency would differ by luck. */
+/**
+ * Returns the setting changes that apply `layout`. They also fix the initial leader, because
+ * another layout draws different random election timeouts. Otherwise the layouts' latencies would
+ * differ by chance.
+ */
 export const layoutChanges = (run: Run, layout: ReplicaLayout): SettingChange[] => [
   ...run.settings.flatMap(({ path }) => (isReplicationFactor(path) ? { path, value: null } : [])),
   { path: REPLICAS, value: isUsualLayout(layout) ? null : layoutValue(layout) },

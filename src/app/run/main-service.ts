@@ -20,16 +20,24 @@ export function mainServiceOf(scenario: Scenario): {
 
 export const OPENING_SECOND_MODE: Mode = 'ap';
 
-/** The mode in effect at the playhead: the last one switched to mid-run, else the starting mode. */
+/**
+ * Returns the mode in effect at the playhead. That is the mode of the last mid-run switch, or the
+ * starting mode if there was no switch.
+ */
 export const currentMode = ({ mode, summary }: Pick<State, 'mode' | 'summary'>): Mode =>
   summary.switchedMode ?? mode;
 
-/** True if the mode is CP, but the run has given up CP's promise: by local reads, a takeover, a bug or a drifting lease. */
+/**
+ * Returns true if the mode is CP but the run no longer guarantees linearizability. The cause can be
+ * local reads, a forced leader takeover, an injected bug or a lease under clock drift.
+ */
 export function isChangedCp(state: State): boolean {
   const { scenario, run, summary, isSeeking } = state;
   if (!isVoted(currentMode(state))) return false;
   const { raft } = mainServiceOf(scenario).settings;
-  // During a seek the summary may be another run's, and it knows of a takeover only once that has happened.
+  // Trust the summary only when no seek is in progress, since during a seek it may belong to
+  // another run. Look for a takeover in the run itself, because the summary reflects a takeover
+  // only after it has happened.
   const isMeasured = !isSeeking && summary.traceHash !== '';
   return (
     raft?.reads === 'local' ||
@@ -39,15 +47,15 @@ export function isChangedCp(state: State): boolean {
   );
 }
 
-/** The run without mid-run mode switches, which would override a newly chosen mode. */
+/** Returns the run without its mid-run mode switches, which would override a newly chosen mode. */
 export const unswitched = (run: Run): Run => ({
   ...run,
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
 
 /**
- * Lists the main service's quorum settings that differ from its mode's preset. Empty if the mode has no fixed quorum
- * settings.
+ * Lists the main service's quorum settings that differ from its mode's preset. Returns an empty
+ * list if the mode has no fixed quorum settings.
  */
 export function overridden(scenario: Scenario): readonly ('read' | 'write' | 'quorum')[] {
   const { id, settings } = mainServiceOf(scenario);
@@ -58,6 +66,9 @@ export function overridden(scenario: Scenario): readonly ('read' | 'write' | 'qu
   return (['read', 'write', 'quorum'] as const).filter((field) => own[field] !== preset[field]);
 }
 
-/** Whether to show the read and write levels: only if they are tunable or the scenario overrides them. */
+/**
+ * Returns true if the read and write levels should be shown. They are shown only if they are
+ * tunable or the scenario overrides them.
+ */
 export const hasNumbers = (scenario: Scenario, mode: Mode): boolean =>
   isTuned(mode) || (modePreset(mode).numbers === 'fixed' && overridden(scenario).length > 0);

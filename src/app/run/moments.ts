@@ -25,12 +25,15 @@ export function leaveMoment(store: StoreApi<State>, session: Seekable): boolean 
   return true;
 }
 
-const NO_WAY_BACK = { violationMoment: null, playheadBeforeRewind: null } as const;
+const CLEARED_REWIND = { violationMoment: null, playheadBeforeRewind: null } as const;
 
-/** Whenever the run changes, forgets the time from which the user jumped into the past (`playheadBeforeRewind`). */
+/**
+ * Subscribes to the store and, whenever the run changes, clears the time from which the user
+ * rewound (`playheadBeforeRewind`).
+ */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
-    if (now.run !== before.run && now.playheadBeforeRewind !== null) store.setState(NO_WAY_BACK);
+    if (now.run !== before.run && now.playheadBeforeRewind !== null) store.setState(CLEARED_REWIND);
   });
 }
 
@@ -40,7 +43,7 @@ export const backAt = (
   playhead: Micros,
 ): Partial<State> =>
   violationMoment !== null && playheadBeforeRewind !== null && playhead >= playheadBeforeRewind
-    ? NO_WAY_BACK
+    ? CLEARED_REWIND
     : {};
 
 /** Pauses playback and steps it forward or back. A step is a fifth of a typical network hop's latency. */

@@ -5,21 +5,25 @@ import { mainServiceOf } from './main-service.ts';
 
 export interface TunableValues {
   readonly levels: ReturnType<typeof levelsOf>;
+  /** The number of background clients. */
   readonly customers: number;
 }
 
 /** Caches `tunableValues`, which every timeline update needs. Runs are immutable, so an entry never goes stale. */
-const known = new WeakMap<Run, TunableValues>();
+const cache = new WeakMap<Run, TunableValues>();
 
-/** The run's quorum settings for Tunable mode, cached per run. Null if its scenario is invalid. */
+/**
+ * Returns the run's consistency levels and number of background clients, or null if its scenario is
+ * invalid. The result is cached per run.
+ */
 export function tunableValues(run: Run): TunableValues | null {
-  const cached = known.get(run);
+  const cached = cache.get(run);
   if (cached) return cached;
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
   const { value } = resolved;
   const levels = levelsOf(value, mainServiceOf(value).settings.mode);
   const numbers = { levels, customers: value.crowd?.size ?? 0 };
-  known.set(run, numbers);
+  cache.set(run, numbers);
   return numbers;
 }

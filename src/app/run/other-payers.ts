@@ -1,7 +1,10 @@
 import type { State } from '../state/state.ts';
 import { focusOf } from './focus.ts';
 
-/** True if background clients pay from the balance on the map, which then changes without the user. */
+/**
+ * Returns true if background clients pay from the balance that the map shows. That balance then
+ * changes even when the user does nothing.
+ */
 export function hasOtherPayers({ scenario }: Pick<State, 'scenario'>): boolean {
   const focus = focusOf(scenario);
   return (

@@ -1,6 +1,10 @@
 /**
- * Chooses the automatic playback speed. Playback slows for the user's operations and for elections. Without background traffic, it also
- * slows after a cut, repair or mode change, and fast-forwards while idle.
+ * Chooses the automatic playback speed, as a pure function of the previous speed and the worker's
+ * preview of upcoming events.
+ *
+ * Playback slows down for the user's own requests and for elections. Without background traffic, it
+ * also slows down after a cut, repair or mode change, and fast-forwards through idle periods. The
+ * speed rises gradually but drops at once, so that no event of interest is skipped.
  */
 import { agreesOnBlocks, raftTiming } from '../../engine/internal.ts';
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/internal.ts';
@@ -10,32 +14,42 @@ import type { Speed } from '../state/state.ts';
 
 /** While a user's operation is in flight, playback slows so that a median hop takes this many real seconds. */
 const HOP_SECONDS = 0.5;
-const AFTERMATH_FACTOR = 1 / 4;
-const AFTERMATH: Micros = 1_000_000;
+/** The playback speed just after a cut, repair or mode change. */
+const AFTER_CHANGE_SPEED = 1 / 4;
+const AFTER_CHANGE_DURATION: Micros = 1_000_000;
+/** An idle period is fast-forwarded so that it takes at most this many real seconds. */
 const LONGEST_WAIT_SECONDS = 2.5;
-const PATIENT_FACTOR = 2;
+/**
+ * The playback speed while a slow request of the user's is waiting and has no message in flight.
+ */
+const SLOW_REQUEST_SPEED = 2;
+/** The real time in which the playback speed can rise by a factor of 25. */
 const RAMP_MS = 300;
 /** Playback starts to slow down this many real seconds before the next network hop of a user's operation. */
 const BRAKE_SECONDS = 0.15;
 
 export interface Pace {
-  /** The speed shown in the UI. The actual speed (`factor`) ramps towards it. */
+  /** The speed shown in the UI. The actual speed (`multiplier`) ramps towards this speed. */
   readonly speed: Speed;
-  /** Current speed in simulated seconds per real second. */
+  /** The current speed, in simulated seconds per real second. */
   readonly multiplier: number;
-  /** Set while an idle period is fast-forwarded: when the period ends, and the playback speed until then. */
+  /**
+   * The idle period that is being fast-forwarded: when the period ends, and the playback speed
+   * until then. The value is null at other times.
+   */
   readonly fastForward: { readonly until: Micros; readonly multiplier: number } | null;
 }
 
 export interface PaceInput extends Tempo {
   readonly playhead: Micros;
   readonly lookahead: Lookahead | null;
-  /** Time of the last cut, repair or mode change at or before the playhead. */
+  /** The time of the last cut, repair or mode change at or before the playhead. */
   readonly changedAt: Micros | null;
   /** The speed for an election in progress, if playback should follow it. */
   readonly electionFactor?: number;
 }
 
+/** The properties of a scenario that affect the automatic playback speed. */
 export interface Tempo {
   /** Playback speed during the user's own requests. It is chosen so that a typical network hop takes 0.5 s on screen. */
   readonly userRequestSpeed: number;
@@ -51,7 +65,10 @@ export const STANDING: Pace = {
   fastForward: null,
 };
 
-/** The median latency. For a mixture of distributions, the median of the component with the greatest weight. */
+/**
+ * Returns the median latency. For a mixture of distributions, returns the median of the component
+ * with the greatest weight.
+ */
 export function typicalLatency(latency: LatencySpec): Micros {
   switch (latency.kind) {
     case 'constant':
@@ -71,12 +88,15 @@ export function typicalLatency(latency: LatencySpec): Micros {
 }
 
 /** When choosing the slow-motion speed, ignore links whose latency is below this fraction of the slowest link's. */
-const WIRING = 0.1;
+const MIN_LATENCY_SHARE = 0.1;
 
-/** The slow-motion speed (a fraction 1/n) at which the median network hop takes about half a second on screen. */
+/**
+ * Returns the slow-motion speed (a fraction 1/n) at which the median network hop takes about half a
+ * second on screen.
+ */
 export function slowMotionFactor(scenario: Scenario): number {
   const all = scenario.fibres.map((fibre) => typicalLatency(fibre.latency)).sort((a, b) => a - b);
-  const hops = all.filter((micros) => micros >= WIRING * (all.at(-1) ?? 0));
+  const hops = all.filter((micros) => micros >= MIN_LATENCY_SHARE * (all.at(-1) ?? 0));
   const median = hops[Math.floor(hops.length / 2)] ?? 20_000;
   const slowness = HOP_SECONDS / (median / 1e6);
   const step = slowness >= 10 ? 5 : 1;
@@ -92,10 +112,13 @@ export const tempoOf = (scenario: Scenario): Tempo => ({
     agreesOnBlocks(focusOf(scenario).settings.mode),
 });
 
-/** The shortest election timeout lasts this many real seconds. */
+/** The number of real seconds that the shortest election timeout takes on screen. */
 const TIMEOUT_SECONDS = 2;
 
-/** A speed that leaves a second or two for each stage's sentence. */
+/**
+ * Returns the playback speed for a stage of an election. The speed leaves a second or two to read
+ * each stage's caption.
+ */
 export function electionSpeed(
   scenario: Scenario,
   stage: NonNullable<Lookahead['election']>,
@@ -108,7 +131,10 @@ export function electionSpeed(
 export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
   JSON.stringify([mode, settings]);
 
-/** When the last intervention up to the playhead happened, not counting client requests. Null if none. */
+/**
+ * Returns the time of the last intervention up to the playhead, not counting client requests.
+ * Returns null if there is none.
+ */
 export function lastChange(
   interventions: readonly Intervention[],
   playhead: Micros,
@@ -118,8 +144,8 @@ export function lastChange(
     .reduce<Micros | null>((last, intervention) => Math.max(last ?? 0, intervention.at), null);
 }
 
-/** The target playback speed, before smoothing and fast-forwarding are applied. */
-function wanted(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
+/** Returns the target playback speed, before smoothing and fast-forwarding are applied. */
+function targetSpeed(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
   const { lookahead, changedAt, playhead } = input;
   if (
     input.hasSlowRequests &&
@@ -127,7 +153,7 @@ function wanted(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
     lookahead?.userOperationOpen &&
     !lookahead.userMessageInFlight
   ) {
-    return { multiplier: PATIENT_FACTOR, reason: 'wait' };
+    return { multiplier: SLOW_REQUEST_SPEED, reason: 'wait' };
   }
   if (
     lookahead &&
@@ -136,8 +162,8 @@ function wanted(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
     return { multiplier: input.userRequestSpeed, reason: 'hand' };
   }
   if (input.electionFactor) return { multiplier: input.electionFactor, reason: 'election' };
-  if (changedAt !== null && playhead - changedAt < AFTERMATH) {
-    return { multiplier: AFTERMATH_FACTOR, reason: 'aftermath' };
+  if (changedAt !== null && playhead - changedAt < AFTER_CHANGE_DURATION) {
+    return { multiplier: AFTER_CHANGE_SPEED, reason: 'aftermath' };
   }
   return { multiplier: 1, reason: 'calm' };
 }
@@ -146,7 +172,7 @@ function wanted(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
  * Chooses a speed for fast-forwarding through a long idle period, and keeps it until the period ends. Recomputing it
  * from the remaining time would keep slowing playback, so the period would never end.
  */
-function shorten(pace: Pace, input: PaceInput, factor: number): Pace['fastForward'] {
+function fastForwardFor(pace: Pace, input: PaceInput, factor: number): Pace['fastForward'] {
   const { lookahead, playhead } = input;
   if (
     !lookahead ||
@@ -171,15 +197,15 @@ function shorten(pace: Pace, input: PaceInput, factor: number): Pace['fastForwar
 /** Updates the playback speed after `elapsedMs` of real time. A speed that the user chose stays unchanged. */
 export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace {
   if (!pace.speed.auto) return { ...pace, multiplier: pace.speed.multiplier };
-  const base = wanted(input);
-  const fastForward = shorten(pace, input, base.multiplier);
+  const base = targetSpeed(input);
+  const fastForward = fastForwardFor(pace, input, base.multiplier);
   const target = fastForward ? fastForward.multiplier : base.multiplier;
   const reason = fastForward ? 'wait' : base.reason;
-  const nextHand = input.lookahead?.nextUserMoment ?? null;
+  const nextUserEventAt = input.lookahead?.nextUserMoment ?? null;
   // Speed up gradually, but slow down at once. Also slow down ahead of the next event in a user's request.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.multiplier * Math.exp(step));
-  const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;
+  const brake = nextUserEventAt === null ? Infinity : (nextUserEventAt - input.playhead) / 1e6 / BRAKE_SECONDS;
   const multiplier = Math.max(Math.min(ramped, brake), Math.min(target, input.userRequestSpeed));
   return { speed: { auto: true, multiplier: target, reason }, multiplier, fastForward };
 }

@@ -14,26 +14,35 @@ import type { Speed } from '../state/state.ts';
 
 /** The latest simulated time that can be played. The limit bounds memory use. */
 export const RUN_END: Micros = LIMITS.played;
-/** Animation frames further apart than this (a hidden tab, a stall) do not advance playback. */
+/**
+ * The longest gap between animation frames that still advances playback. A longer gap means that
+ * the tab was hidden or stalled.
+ */
 export const GAP_MS = 500;
 
 /** The length of the rewind animation before a replay. */
 export const REWIND_MS = 600;
-/** Minimum simulated time that one press advances step-by-step playback: about one network hop within Mumbai. */
+/**
+ * The minimum simulated time by which one press advances step-by-step playback. This is about one
+ * network hop within Mumbai.
+ */
 const STEP: Micros = 18_000;
 
 /**
- * Where one press moves the playhead in step-by-step playback: to the next event, but at least `STEP` ahead and never
- * past `gate`.
+ * Returns the time to which one press moves the playhead in step-by-step playback. That is the next
+ * event, but at least `STEP` ahead and never past `limit`.
  */
-export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
-  Math.min(gate, Math.max(next, playhead + STEP));
+export const hopTo = (next: Micros, playhead: Micros, limit: Micros): Micros =>
+  Math.min(limit, Math.max(next, playhead + STEP));
 
 /** After a slow frame, playback makes up for at most this much lost real time. */
-const OWED_MS = 100;
+const MAX_CATCH_UP_MS = 100;
 
-/** Elections after one fault are slowed for at most this much real time, since votes can split again and again. */
-const ELECTIONS_MS = 15_000;
+/**
+ * The maximum real time for which playback is slowed for the elections after one fault. The limit
+ * is needed because votes can split repeatedly.
+ */
+const MAX_ELECTION_SLOWDOWN_MS = 15_000;
 
 interface PlaybackPosition {
   readonly playhead: Micros;
@@ -43,10 +52,16 @@ interface PlaybackPosition {
   readonly inLesson: boolean;
   /** True while the user steps through a payment. */
   readonly isStepping?: boolean;
-  /** True if the caption narrates elections. */
+  /**
+   * True in the playground, where the caption narrates elections and playback slows down for them.
+   */
   readonly inPlayground: boolean;
 }
 
+/**
+ * Converts elapsed real time into simulated time, at the speed that the user chose or that
+ * `pace.ts` picks automatically.
+ */
 export class Pacing {
   private pace: Pace = STANDING;
   private tempo: (Tempo & { readonly scenario: Scenario }) | null = null;
@@ -66,7 +81,10 @@ export class Pacing {
         : { speed: { auto: false, multiplier, reason: 'chosen' }, multiplier, fastForward: null };
   }
 
-  /** Call when the run is replaced. If the mode or settings changed, playback slows down briefly after `playhead`. */
+  /**
+   * Records that the run is being replaced. If the mode or settings changed, playback slows down
+   * briefly after `playhead`.
+   */
   load(before: Run | null, run: Run, playhead: Micros): void {
     this.modeChangedAt =
       before && modeAndSettingsKey(before) !== modeAndSettingsKey(run) ? playhead : null;
@@ -77,7 +95,7 @@ export class Pacing {
   }
 
   addElapsed(elapsedMs: number): void {
-    this.unplayedMs = Math.min(OWED_MS, this.unplayedMs + elapsedMs);
+    this.unplayedMs = Math.min(MAX_CATCH_UP_MS, this.unplayedMs + elapsedMs);
   }
 
   discardElapsed(): void {
@@ -95,17 +113,18 @@ export class Pacing {
         ? electionSlowdown.ms
         : 0;
     this.electionSlowdown = { change, playhead, ms: spent + this.unplayedMs };
-    return spent < ELECTIONS_MS
+    return spent < MAX_ELECTION_SLOWDOWN_MS
       ? { electionFactor: electionSpeed(scenario, lookahead.election) }
       : {};
   }
 
-  advance(here: PlaybackPosition): Micros {
-    const { playhead, scenario, interventions, lookahead, inLesson } = here;
+  /** Updates the speed, and returns the simulated time by which the playhead should advance. */
+  advance(position: PlaybackPosition): Micros {
+    const { playhead, scenario, interventions, lookahead, inLesson } = position;
     const change = lastChange([...scenario.timeline, ...interventions], playhead);
     const { modeChangedAt } = this;
     const latest = modeChangedAt === null ? change : Math.max(change ?? 0, modeChangedAt);
-    // Cached, because this runs every frame and the scenario rarely changes.
+    // Cache the scenario's pacing, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.scenario !== scenario) this.tempo = { scenario, ...tempoOf(scenario) };
     // Skip the usual slow motion after a cut, repair or mode change if there is background traffic: too few requests
     // would finish to show the effect. Lessons always keep the slow motion.
@@ -113,11 +132,13 @@ export class Pacing {
     const changedAt = hasTraffic && !inLesson ? null : latest;
     const input = {
       playhead,
-      // Such a request may wait for its timeout or through several elections, which in slow motion would take a minute.
-      lookahead: here.isStepping ? { ...lookahead, userOperationOpen: false } : lookahead,
+      // While the user steps through a payment, do not slow down merely because the request is
+      // open. The request may wait for its timeout or for several elections, which would take a
+      // minute in slow motion.
+      lookahead: position.isStepping ? { ...lookahead, userOperationOpen: false } : lookahead,
       changedAt,
       ...this.tempo,
-      ...this.followElection(here, change),
+      ...this.followElection(position, change),
     };
     this.pace = nextPace(this.pace, input, this.unplayedMs);
     return this.unplayedMs * 1000 * this.pace.multiplier;

@@ -26,7 +26,10 @@ export class InterventionRetry {
     this.inFlight = this.lostAction = null;
   }
 
-  /** Call when the worker dies. Marks the in-flight intervention for a retry, unless it already was a retry. */
+  /**
+   * Marks the in-flight intervention for a retry, unless it already was a retry. Call when the
+   * worker dies.
+   */
   onWorkerDied(): void {
     if (this.inFlight?.isRetry === false) this.lostAction = this.inFlight;
     this.inFlight = null;

@@ -12,7 +12,10 @@ export class PendingSeek {
   readonly loadsNewRun: boolean;
   deferredState: Partial<State> = {};
   replayedMetrics: Metrics | null = null;
-  /** True while the worker measures the readings at the seek's moment. Further frames would only delay it. */
+  /**
+   * True while the worker measures the metrics at the seek's target time. No further frames are
+   * requested then, since they would only delay the measurement.
+   */
   isMeasuring = false;
   private elapsedMs = 0;
 
@@ -26,7 +29,10 @@ export class PendingSeek {
     return (this.targetTime === null || time === this.targetTime) && (!this.loadsNewRun || settled);
   }
 
-  /** The metrics to show during a seek. They cover the part of the run replayed so far. */
+  /**
+   * Returns the metrics to show during a seek. They cover the part of the run that has been
+   * replayed so far.
+   */
   replayProgress(shown: State['scenario']): State['replayProgress'] {
     return (
       this.replayedMetrics && {
@@ -40,6 +46,10 @@ export class PendingSeek {
     this.deferredState = { ...this.deferredState, ...parts };
   }
 
+  /**
+   * Adds `elapsedMs` to the seek's duration. Returns true once the seek is slow enough to need a
+   * progress indicator.
+   */
   tick(elapsedMs: number): boolean {
     this.elapsedMs += elapsedMs;
     return this.elapsedMs >= SLOW_SEEK_MS;

@@ -2,12 +2,15 @@ import { playedRun } from '../../engine/internal.ts';
 import type { Run } from '../../engine/internal.ts';
 import type { State } from '../state/state.ts';
 
-const known = new WeakMap<Run, { readonly resolution: string; readonly played: Run }>();
+const cache = new WeakMap<Run, { readonly resolution: string; readonly played: Run }>();
 
-/** The run on screen, with the machines and the times that its faults hit. It is the same object until they change. */
+/**
+ * Returns the displayed run, with each fault's host and time replaced by the host and time at which
+ * the fault actually took effect. The same object is returned until those change.
+ */
 export function playedRunOf({ run, summary }: Pick<State, 'run' | 'summary'>): Run {
   const resolution = JSON.stringify(summary.resolution ?? null);
-  if (known.get(run)?.resolution !== resolution)
-    known.set(run, { resolution, played: playedRun(run, summary.resolution) });
-  return known.get(run)!.played;
+  if (cache.get(run)?.resolution !== resolution)
+    cache.set(run, { resolution, played: playedRun(run, summary.resolution) });
+  return cache.get(run)!.played;
 }

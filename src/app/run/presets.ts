@@ -25,8 +25,8 @@ const PRESETS: readonly QuorumPreset[] = [
 ];
 
 /**
- * The quorum presets that a service can use. Every preset needs five replicas per key, and the `payments` preset also
- * needs the SERIAL level.
+ * Returns the quorum presets that a service can use. Every preset needs five replicas per key, and
+ * the `payments` preset also needs the SERIAL level.
  */
 export function presetsFor({
   quorumAnalysis: { replicationFactor: factor },

@@ -1,4 +1,7 @@
-/** Incrementally computes the history statistics that the opening and the map need on every update. */
+/**
+ * Incrementally computes the history statistics that the introduction and the map need on every
+ * update.
+ */
 import { isServed } from '../../engine/internal.ts';
 import type { OperationRecord } from '../../engine/internal.ts';
 import { RunningCount } from './running-count.ts';

@@ -9,7 +9,7 @@ interface Route {
   readonly micros: Micros;
 }
 
-function quickest(
+function quickestRoute(
   scenario: Scenario,
   cut: ReadonlySet<string>,
   from: string,
@@ -40,7 +40,7 @@ function quickest(
  * Finds a predefined partition that one more cut would complete. Returns the link still to be cut (`fibre`), and the
  * name of the side that would then be isolated (`joins`).
  */
-function oneMore(
+function partitionOneCutAway(
   scenario: Scenario,
   cut: ReadonlySet<string>,
 ): { fibre: string; joins: string } | null {
@@ -53,7 +53,10 @@ function oneMore(
   return null;
 }
 
-/** The notice that traffic now detours around the cut `fibres`. Null if there is a partition or no detour. */
+/**
+ * Returns the notice that traffic now takes a detour around the newly cut `fibres`. Returns null if
+ * the cut causes a partition, or there is no detour.
+ */
 export function rerouteNotice(
   scenario: Scenario,
   before: readonly string[],
@@ -63,12 +66,12 @@ export function rerouteNotice(
   if (groupsOf(scenario, [...cut], 'cp').length > 1) return null;
   const last = scenario.fibres.find(({ id }) => id === fibres.at(-1));
   if (!last) return null;
-  const was = quickest(scenario, new Set(before), last.a, last.b);
-  const now = quickest(scenario, cut, last.a, last.b);
+  const was = quickestRoute(scenario, new Set(before), last.a, last.b);
+  const now = quickestRoute(scenario, cut, last.a, last.b);
   const via = now?.sites[1];
   if (!was || !now || via === undefined || now.sites.length < 3) return null;
   const extra = Math.max(0, Math.round(now.micros - was.micros));
-  const more = oneMore(scenario, cut);
+  const more = partitionOneCutAway(scenario, cut);
   if (!more) return { key: 'rerouted', parameters: { via, extra }, action: 'undo' };
   return {
     key: 'reroutedOneMore',

@@ -15,6 +15,7 @@ export interface SubmittedIntervention {
   readonly inPast: boolean;
 }
 
+/** Returns the notice to show after an intervention was applied, or null if none is needed. */
 export function interventionNotice(
   { intervention, cuts }: SubmittedIntervention,
   interventions: readonly Intervention[],
@@ -22,12 +23,13 @@ export function interventionNotice(
   storm: { readonly storm: number },
   downHosts: readonly string[] = [],
 ): Notice | null {
-  const made = lastUndoGroup(interventions);
-  // `intervention` is absent for "Repair". If only one fault was repaired, show that repair's own notice.
-  const one = intervention ?? (made.length === 1 ? made[0]! : null);
-  if (one === null) return { key: 'mended', parameters: storm, action: 'undo' };
-  if (one.kind !== 'cut') return doneNotice(one);
-  const notice = rerouteNotice(scenario, cuts, one.fibres);
+  const applied = lastUndoGroup(interventions);
+  // `intervention` is null for "Repair all". If only one fault was repaired, show that repair's own
+  // notice.
+  const single = intervention ?? (applied.length === 1 ? applied[0]! : null);
+  if (single === null) return { key: 'mended', parameters: storm, action: 'undo' };
+  if (single.kind !== 'cut') return doneNotice(single);
+  const notice = rerouteNotice(scenario, cuts, single.fibres);
   const isViaDown = scenario.hosts.some(
     ({ id, site }) => site === notice?.parameters['via'] && downHosts.includes(id),
   );

@@ -1,4 +1,10 @@
-/** The main thread's copy of a run that a worker simulates: its latest frame, upcoming events and state. */
+/**
+ * The main thread's view of a run that a worker simulates: the latest frame, the upcoming events,
+ * and state updates that have not reached the store yet.
+ *
+ * Updates from the worker are buffered until the owner takes them. During a seek, they are held
+ * back until the seek's frame arrives, so that the screen never mixes two times or two runs.
+ */
 import { EngineClient } from '../../worker/client/client.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
@@ -21,11 +27,17 @@ export interface ViewPorts extends Pick<
   /** Called with each frame to show. If the frame completes a seek, `ended` is that seek. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
-  /** Asked when a seek's frame has arrived. If false, the seek goes on until a later frame. */
+  /**
+   * Called when the frame that would end a seek arrives. If it returns false, the seek continues
+   * until a later frame.
+   */
   readonly mayEndSeek?: (seek: PendingSeek, time: Micros) => boolean;
 }
 
-/** A run's summary (`summary`), together with the run and the displayed service and key (`shown`). */
+/**
+ * A run's summary, together with the run and the displayed service and key (`focus`) that the
+ * summary describes.
+ */
 export interface SummaryOfRun {
   readonly run: Run;
   readonly focus: Scenario['shown'] | null;
@@ -48,7 +60,10 @@ export class RunView {
   readonly frames = new Frames();
   /** The worker's preview of upcoming events, or null while unknown. */
   lookahead: Lookahead | null = null;
-  /** The time of the last frame for which the run summary and all open panels were up to date; -1 if none. */
+  /**
+   * The time of the last frame for which the run summary and all open panels were up to date, or -1
+   * if there is no such frame.
+   */
   lastCompleteFrameAt: Micros = -1;
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
   isFrameOutdated = false;
@@ -133,7 +148,10 @@ export class RunView {
     else this.pendingUpdates = { ...this.pendingUpdates, ...update };
   }
 
-  /** Starts a seek to `to`. Null means the time of the worker's first frame. `loadsNewRun` is true for a new run. */
+  /**
+   * Starts a seek to the time `to`. If `to` is null, the seek ends at the worker's first frame.
+   * `loadsNewRun` is true for a new run.
+   */
   startSeek(to: Micros | null, loadsNewRun: boolean): void {
     this.seek = new PendingSeek(to, loadsNewRun);
     this.simulatedUntil = 0;
@@ -142,8 +160,9 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. Keeps the updates that the old seek was holding
-   * back: if the seeks end up at the same moment, the worker will not send them again.
+   * Starts a seek within the same run, replacing any seek in progress. Keeps the updates that the
+   * old seek was holding back, because the worker does not send them again if both seeks end at the
+   * same time.
    */
   startSeekInRun(to: Micros): void {
     const { loadsNewRun = false, deferredState = {} } = this.seek ?? {};

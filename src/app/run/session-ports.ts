@@ -3,24 +3,27 @@ import type { Lookahead, Refusal, RunCheckpoint } from '../../worker/shared/mess
 
 /** Conditions that can slow or stop playback even when the user has not paused it. */
 export interface PlaybackLimits {
-  /** Simulated time that playback must not pass. */
+  /** The simulated time that playback must not pass. */
   readonly stopAt: Micros;
   readonly isSuspended: boolean;
   /** True if a compared run has not reached the playhead, so playback must wait. */
   readonly isComparedRunBehind?: boolean;
-  /** The figures on screen are updated this many times more seldom than those of a single run. */
+  /** The factor by which the metrics on screen are updated less often than usual. */
   readonly slowdown?: number;
   /** Merges this run's upcoming events (`own`) with those of the runs shown beside it. */
   readonly mergeLookahead?: (own: Lookahead) => Lookahead;
 }
 
 export interface LoadOptions {
-  /** Takes the place of the branches so far. */
+  /** The branches of the new run. If given, they replace the current branches. */
   readonly branches?: RunCheckpoint['branches'] | undefined;
   /** If true, the current run is saved as a branch. */
   readonly savesBranch: boolean;
   readonly rewindMs?: number;
-  /** Hide the metrics while this run loads. Applies only if no run is on screen yet. */
+  /**
+   * If true, the metrics are hidden while this run loads. This applies only if no run is on screen
+   * yet.
+   */
   readonly hidesMetrics?: boolean;
   /** The furthest simulated time already played in the run. Defaults to the playhead. */
   readonly playedUntil?: Micros;

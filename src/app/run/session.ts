@@ -1,4 +1,20 @@
-/** Manages the run on screen: its checkpoint, playhead, speed and worker. */
+/**
+ * Manages the run on screen: its playhead, its playback speed and its worker.
+ *
+ * The session owns the playhead, and the worker owns the simulation. On each animation frame,
+ * `tick` advances the playhead and requests the frame at that time. Only one request is
+ * outstanding, so a slow worker slows playback down instead of building up a queue. Frames go
+ * straight to their subscribers. Everything else reaches the store through `commit`, about five
+ * times a second during playback.
+ *
+ * These rules keep the screen consistent:
+ * - Only one intervention is in flight at a time, and the playhead does not move until the worker
+ *   has replied.
+ * - During a seek, the worker's updates are held back, and are committed together with the target
+ *   frame.
+ * - The checkpoint (the run, playhead and branches) is enough to restart a worker that died. If the
+ *   run itself fails, the session falls back to an earlier checkpoint.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario, ProtocolProblem } from '../../engine/internal.ts';
 import { saveBranch } from '../../worker/shared/branches.ts';
@@ -30,7 +46,10 @@ import type { PendingSeek } from './pending-seek.ts';
 import { inLesson, isNarrated } from '../player/guided.ts';
 import { nextPaymentStop, playKindOf } from './stepping.ts';
 
-/** Interval between periodic store updates: just over 200 ms, to stay under five per second. */
+/**
+ * The interval between periodic store updates. It is just over 200 ms, to stay under five updates
+ * per second.
+ */
 const COMMIT_MS = 215;
 
 export class RunSession {
@@ -38,31 +57,46 @@ export class RunSession {
   readonly view: RunView;
   private readonly callbacks: SessionListener;
   private readonly fallbacks: FallbackRuns;
+  /** The playhead, including fractions of a microsecond. */
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** While a jump to the next event (`jumpToNextEvent`) waits for the worker, the time that it must not pass. Otherwise null. */
+  /**
+   * The time that a pending `jumpToNextEvent` must not pass, while that jump waits for the worker.
+   * The value is null at other times.
+   */
   private eventJumpLimit: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
-  /** Receives the results of worker queries. Set by time-machine.ts once that is loaded. */
+  /**
+   * Receives the results of worker queries. `time-machine.ts` sets this callback once it is loaded.
+   */
   onQueryResult: ((found: RunQueryResult) => void) | null = null;
-  /** Holds a seek back until its readings are measured. Set by time-machine.ts once that is loaded. */
+  /**
+   * Returns false to delay the end of a seek until the metrics have been measured.
+   * `time-machine.ts` sets this callback once it is loaded.
+   */
   mayEndSeek: ViewPorts['mayEndSeek'];
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   switchToPrefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
-  /** State that changes together with the run's. Set by the prefetcher. */
+  /**
+   * Returns extra state to include in each store update, so that both render together. The
+   * prefetcher sets this callback.
+   */
   alsoCommitted?: () => Partial<State> | undefined;
 
-  /** `fresh` is the run to show as a last resort, if the current run and every other fallback crash. */
+  /**
+   * Creates the session and starts its worker. `fresh` is the run to show as a last resort, if the
+   * current run and every other fallback crash.
+   */
   constructor(
     store: StoreApi<State>,
     openChannel: OpenChannel,
-    reports: SessionListener,
+    listener: SessionListener,
     fresh: RunCheckpoint,
   ) {
     this.store = store;
-    this.callbacks = reports;
+    this.callbacks = listener;
     this.fallbacks = new FallbackRuns(fresh);
     forgetWithRun(store);
     const ports: ViewPorts = {
@@ -72,7 +106,7 @@ export class RunSession {
       onProgress: () => this.commit({}),
       onIntervened: (result) => this.handleIntervened(result),
       onRunFailed: (...failure) => this.fallBack(...failure),
-      onQueryResult: (found) => this.onQueryResult?.(found),
+      onQueryResult: (result) => this.onQueryResult?.(result),
       onWorkerReplaced: () => this.onWorkerReplaced(),
       onFatalError: (key, detail) =>
         store.setState({ fatalError: { key, parameters: { detail } } }),
@@ -119,15 +153,18 @@ export class RunSession {
     return this.client.intervening || this.view.seek !== null || this.rewindMs > 0;
   }
 
-  /** True while only the passing of time, or the worker, can end what the session is doing. */
+  /**
+   * True while the session is waiting for a reply from the worker, or for the rewind animation to
+   * end.
+   */
   get isWaiting(): boolean {
     return this.client.isWaiting || this.rewindMs > 0;
   }
 
   load(run: Run, playhead: Micros, options: LoadOptions): void {
     const before = this.view.previousCheckpoint ?? this.checkpoint;
-    const left = options.savesBranch && before && saveBranch(before, before.playhead);
-    const branches = options.branches ?? (left || (before?.branches ?? []));
+    const withSavedBranch = options.savesBranch && before && saveBranch(before, before.playhead);
+    const branches = options.branches ?? (withSavedBranch || (before?.branches ?? []));
     this.pacing.load(before?.run ?? null, run, playhead);
     this.fallbacks.saveBeforeLoad(before);
     const { playedUntil = playhead, undone = [] } = options;
@@ -167,9 +204,9 @@ export class RunSession {
     this.callbacks.onFallback();
     this.store.setState({ playing: false });
     this.showCheckpoint(next.checkpoint);
-    const broke = next.isFresh ? 'runFailedFresh' : 'runFailed';
+    const failureKey = next.isFresh ? 'runFailedFresh' : 'runFailed';
     if (problem) this.showNotice({ key: 'protocolFailed', parameters: {}, problem });
-    else this.showNotice({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
+    else this.showNotice({ key: why === 'notFetched' ? why : failureKey, parameters: { detail } });
   }
 
   private onWorkerReplaced(): void {
@@ -231,21 +268,24 @@ export class RunSession {
   }
 
   /**
-   * Jumps to the next notable event, but not past the time `gate`. Used instead of animation when reduced motion is on.
+   * Jumps to the next notable event, but not past the time `limit`. Used instead of animation when reduced motion is on.
    */
-  jumpToNextEvent(gate: Micros): void {
+  jumpToNextEvent(limit: Micros): void {
     if (this.busy) return;
     const next = this.view.lookahead?.nextMoment ?? null;
-    if (!this.view.lookahead || (next === null && this.view.lookahead.until < gate)) {
+    if (!this.view.lookahead || (next === null && this.view.lookahead.until < limit)) {
       // The worker has not simulated that far yet. Request a frame, and retry the jump when it arrives.
-      this.eventJumpLimit = gate;
+      this.eventJumpLimit = limit;
       this.view.lastCompleteFrameAt = -1;
       return;
     }
-    this.seek(hopTo(next ?? gate, this.playhead, gate));
+    this.seek(hopTo(next ?? limit, this.playhead, limit));
   }
 
-  /** While a new run loads, holds the run being replaced (`run: null` on the first load). Otherwise null. */
+  /**
+   * The run that is being replaced while a new run loads. `run` is null on the first load. The
+   * whole value is null if no run is loading.
+   */
   get outgoingRun(): { readonly run: Run | null } | null {
     return this.view.seek?.loadsNewRun === true
       ? { run: this.view.previousCheckpoint?.run ?? null }
@@ -273,7 +313,10 @@ export class RunSession {
     this.seek(time);
   }
 
-  /** Tells the worker which extra data to send. Call when the open panel or step-by-step playback changes. */
+  /**
+   * Selects the extra data that the worker sends with each frame. Call when the open panel or
+   * step-by-step playback changes.
+   */
   setSubscriptions(state: State): void {
     const watching = watchedBy(state);
     this.client.setSubscriptions(watching);
@@ -300,7 +343,10 @@ export class RunSession {
     this.commit({});
   }
 
-  /** Call once per animation frame. */
+  /**
+   * Advances the playhead, requests the next frame, and updates the store if an update is due. Call
+   * once per animation frame.
+   */
   tick(elapsedMs: number, limits: PlaybackLimits): void {
     // No run is loaded, so no reply is expected from the worker. Skip its timeout check.
     if (!this.checkpoint) return;
@@ -359,11 +405,13 @@ export class RunSession {
       inPlayground: playgroundOf(this.store.getState()) !== null,
     });
     const stop = nextPaymentStop(this.store, this.view.lookahead);
-    // A payment's next stop may come at any time that the worker has not simulated yet.
-    const known = stop ?? Math.max(this.time, this.view.lookahead.until);
-    this.time = Math.min(stopAt, known, RUN_END, this.time + moved);
+    // If the next pause of a stepped payment is not known yet, do not pass the time that the worker
+    // has simulated. The pause could be anywhere after that time.
+    const safeUntil = stop ?? Math.max(this.time, this.view.lookahead.until);
+    this.time = Math.min(stopAt, safeUntil, RUN_END, this.time + moved);
     if (this.time === stop) this.commit({ playing: false });
-    // The moment that a caption is about arrives like a seek: picture, figures and caption at once.
+    // On reaching the time that a script's caption describes, seek to that time, so that the map,
+    // the metrics and the caption update together.
     if (this.time === stopAt && isNarrated(this.store.getState())) this.seek(stopAt);
     if (this.time < RUN_END) return;
     this.store.setState({ playing: false });
@@ -395,9 +443,9 @@ export class RunSession {
       this.commit({ ...ended.deferredState, seekStatus: null });
       this.retry.retryIfDue(this.playhead);
     }
-    const gate = this.eventJumpLimit;
+    const limit = this.eventJumpLimit;
     this.eventJumpLimit = null;
-    if (gate !== null) this.jumpToNextEvent(gate);
+    if (limit !== null) this.jumpToNextEvent(limit);
   }
 
   private handleIntervened(result: InterventionResult): void {
@@ -414,6 +462,10 @@ export class RunSession {
     this.callbacks.onIntervened();
   }
 
+  /**
+   * Writes the session's state, the worker's buffered updates and `more` to the store in one
+   * update.
+   */
   private commit(more: Partial<State>): void {
     this.sinceCommitMs = 0;
     const { checkpoint, view } = this;

@@ -1,10 +1,16 @@
-/** Takes a run that has given up CP's promise back to standard Raft. */
+/**
+ * Restores standard Raft in a run whose settings or interventions have weakened CP's
+ * linearizability guarantee.
+ */
 import type { Intervention, Run } from '../../engine/internal.ts';
 
-/** `raft.start` only says which machine leads first. */
+/**
+ * Matches the paths of all Raft settings except `raft.start`, which only selects the initial
+ * leader.
+ */
 const CHANGES_RAFT = /^services\.[^.]+\.raft(?!\.start\b)(\.|$)/;
 
-const isStandard = (one: Intervention): boolean => one.kind !== 'takeover';
+const isStandard = (intervention: Intervention): boolean => intervention.kind !== 'takeover';
 
 function withStandardRaft(scenario: Run['scenario']): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;

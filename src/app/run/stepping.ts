@@ -1,24 +1,32 @@
-/** What stepping through a payment asks of playback and of the worker. */
+/**
+ * Supports stepping through a payment, where playback pauses at each stage (stop) of the payment.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros } from '../../engine/internal.ts';
 import type { Lookahead, PlayKind } from '../../worker/shared/messages.ts';
 import { isScriptOver } from '../player/guided.ts';
 import type { State } from '../state/state.ts';
 
+/**
+ * Returns how the user is playing the run, which is sent to the worker with each intervention.
+ * Returns undefined while a script is playing.
+ */
 export function playKindOf(state: State): PlayKind | undefined {
   if (state.guided && !isScriptOver(state)) return undefined;
   return state.steppedPaymentAt === null ? 'free' : 'stepping';
 }
 
 /**
- * Null while it is unknown, and Infinity if time is not to stand still. Past the last stop, this ends the stepping once
- * the payment's fate is known.
+ * Returns the simulated time at which playback must next pause for the stepped payment. Returns
+ * null if that time is not known yet, and Infinity if playback should not pause. After the last
+ * pause, this also ends the stepping once the payment's outcome is known.
  */
 export function nextPaymentStop(store: StoreApi<State>, { payment }: Lookahead): Micros | null {
   const { steppedPaymentAt, summary, run } = store.getState();
   if (steppedPaymentAt === null) return Infinity;
   if (payment?.sentAt === steppedPaymentAt) {
-    // The panel's own crash is an experiment, which plays on to its result.
+    // If the user crashed a host from the stepping panel, do not pause again, so that playback
+    // continues to the result.
     const last = run.interventions.at(-1);
     const playsOn = last?.kind === 'crash' && last.losesMessages === true;
     if (payment.nextStop !== Infinity && !playsOn) return payment.nextStop;

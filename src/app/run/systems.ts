@@ -3,5 +3,5 @@ import { BUILT_IN } from '../../entries/systems.ts';
 
 export const BUILT_IN_NAMES: readonly string[] = BUILT_IN.map(({ name }) => name);
 
-/** Playground scenarios with a scripted partition and heal. */
+/** The names of the playground scenarios that have a scripted partition and heal. */
 export const SCRIPTED: readonly string[] = ['mumbai-island-cut', 'india-dc-cut'];

@@ -9,7 +9,10 @@ export const TRAFFIC_LEVELS: readonly TrafficLevel[] = ['off', 'light', 'heavy']
 /** The number of background clients at each level, in a run that has no `traffic` setting. */
 const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, heavy: 200 };
 
-/** What a new run gets for each level. Older links name `light`, which pays odd sums. */
+/**
+ * The value of the `traffic` setting for each level in a new run. Older links use the value
+ * `light`, whose clients pay odd amounts instead of round ones.
+ */
 const NAMES = { light: 'round', heavy: 'heavy' } as const;
 
 const SIZE = 'crowd.size';
@@ -24,8 +27,9 @@ export function withLightTraffic(run: Run): Run {
 }
 
 /**
- * The settings for a level of background traffic. In the playground it uses the phones' wallet. Elsewhere it has its own
- * wallets, whose starting balance a built-in scenario raises for heavy traffic.
+ * Returns the setting changes for a level of background traffic. In the playground, the background
+ * clients pay from the same wallet as the user's phones. Elsewhere they have their own wallets,
+ * whose starting balance is raised for heavy traffic in built-in scenarios.
  */
 export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
   const isShared = isPlayground(run) && level !== 'off';
@@ -38,7 +42,10 @@ export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
   return [...changes, { path: BALANCE, value: isRaised ? HEAVY_BALANCE : null }];
 }
 
-/** The run's number of background clients, or undefined if it uses the scenario's. */
+/**
+ * Returns the run's number of background clients, or undefined if the run uses the scenario's
+ * number.
+ */
 export function crowdSize(run: Run): number | undefined {
   const value = run.settings.findLast(({ path }) => path === SIZE)?.value;
   if (typeof value === 'number') return value;
@@ -46,7 +53,7 @@ export function crowdSize(run: Run): number | undefined {
   return isTrafficName(level) ? TRAFFIC_CROWDS[level].size : undefined;
 }
 
-/** The level that has `size` background clients, if any. */
+/** Returns the traffic level that has `size` background clients, if any. */
 export const levelOfSize = (size: number): TrafficLevel | undefined =>
   size === TRAFFIC_CROWDS.light.size
     ? 'light'
@@ -56,7 +63,7 @@ export const levelOfSize = (size: number): TrafficLevel | undefined =>
 export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>
   clients.filter(({ workload }) => workload !== undefined).length > (crowd?.size ?? 0);
 
-/** The settings that give a new playground run the same level of traffic as `run`. */
+/** Returns the settings that give a new playground run the same level of traffic as `run`. */
 export function sameTraffic(run: Run): Run['settings'] {
   const level = levelOfSize(crowdSize(run) ?? 0);
   return level && level !== 'off'

@@ -1,4 +1,7 @@
 import type { RunChange } from '../state/changes.ts';
 
-/** Settings and seeds are tried many times in a row. Such a series leaves one branch behind: the run before it. */
+/**
+ * Returns true for a change of settings or seed. Users try many such changes in a row, so a series
+ * of them saves only one branch: the run from before the series.
+ */
 export const isTrial = (kind?: RunChange['kind']): boolean => kind === 'numbers' || kind === 'seed';

@@ -42,8 +42,8 @@ export interface TunableService {
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly shownKey: string;
   /**
-   * The run's current consistency mode. It can differ from `rule`, the mode whose settings the quorum panel shows.
-   * Editing a setting switches the run to `rule`.
+   * The run's current consistency mode. It can differ from `editedMode`, the mode whose settings
+   * the quorum panel shows. Editing a setting switches the run to `editedMode`.
    */
   readonly mode: Mode;
   readonly editedMode: Mode;
@@ -57,7 +57,10 @@ export interface TunableService {
   readonly clientTimeouts: ClientTimeouts;
 }
 
-/** The deadline and retry count of the user-controlled clients. Each is null if the clients differ on it. */
+/**
+ * The deadline and retry count of the user-controlled clients. Each value is null if the clients do
+ * not all have the same value.
+ */
 interface ClientTimeouts {
   readonly clientIds: readonly string[];
   readonly deadline: Micros | null;
@@ -66,8 +69,8 @@ interface ClientTimeouts {
 }
 
 /**
- * Describes the quorum settings that the service in `focus` has under Tunable mode. Null if the scenario is invalid,
- * which never happens in the UI.
+ * Describes the quorum settings that the service in `focus` has under Tunable mode. Returns null if
+ * the scenario is invalid, which never happens in the UI.
  */
 export function tunableOf(
   run: Run,
@@ -76,26 +79,26 @@ export function tunableOf(
 ): TunableService | null {
   const now = resolveScenario(run);
   const shown = switched(run, 'tunable', savedTunableSettings, focus).run;
-  const under = resolveScenario(shown);
+  const asTunable = resolveScenario(shown);
   const asWritten = resolveScenario({ ...shown, settings: [] });
-  if (!now.ok || !under.ok || !asWritten.ok) return null;
-  const { id, settings } = mainServiceOf(withFocus(under.value, focus));
+  if (!now.ok || !asTunable.ok || !asWritten.ok) return null;
+  const { id, settings } = mainServiceOf(withFocus(asTunable.value, focus));
   const { mode } = mainServiceOf(withFocus(now.value, focus)).settings;
   const { hosts, initial } = settings;
-  const values = valuesOf(under.value, id);
+  const values = valuesOf(asTunable.value, id);
   const modeDefaults = valuesOf(
-    withService(under.value, id, { mode: settings.mode, hosts, initial }),
+    withService(asTunable.value, id, { mode: settings.mode, hosts, initial }),
     id,
   );
   const written = valuesOf(asWritten.value, id);
-  const byHand = new Set(shown.settings.map(({ path }) => path));
+  const userSetPaths = new Set(shown.settings.map(({ path }) => path));
   const originOf = (field: ModeField): SettingOrigin => {
-    if (byHand.has(modeFieldPath(id, field))) return 'hand';
+    if (userSetPaths.has(modeFieldPath(id, field))) return 'hand';
     if (written[field] !== modeDefaults[field]) return 'service';
     return values[field] === modeDefaults[field] ? 'rule' : 'shipped';
   };
-  const shownKey = phoneKey(under.value, id);
-  const quorumAnalysis = quorumAnalysisOf(under.value, id, shownKey);
+  const shownKey = phoneKey(asTunable.value, id);
+  const quorumAnalysis = quorumAnalysisOf(asTunable.value, id, shownKey);
   return {
     serviceId: id,
     shownKey,
@@ -107,12 +110,12 @@ export function tunableOf(
       ModeField,
       SettingOrigin
     >,
-    isReplicaCountSetByUser: byHand.has(modeFieldPath(id, replicaCountField(quorumAnalysis))),
+    isReplicaCountSetByUser: userSetPaths.has(modeFieldPath(id, replicaCountField(quorumAnalysis))),
     levels: levelsFor(quorumAnalysis, [values.read, values.write]).filter(
       (level) => !isSerial(level) || allowsSerial(settings),
     ),
     quorumAnalysis,
-    clientTimeouts: clientTimeoutsOf(under.value, id, byHand),
+    clientTimeouts: clientTimeoutsOf(asTunable.value, id, userSetPaths),
   };
 }
 
@@ -150,7 +153,7 @@ function phoneKey(scenario: Scenario, service: string): string {
 const replicaCountField = ({ replicationFactor: factor }: QuorumAnalysis): ReplicaCountField =>
   factor.where === 'anywhere' ? 'dynamo.n' : 'dynamo.perRegion';
 
-const WHEREVER: readonly ConsistencyLevelName[] = [
+const GLOBAL_LEVELS: readonly ConsistencyLevelName[] = [
   'ONE',
   'TWO',
   'THREE',
@@ -158,31 +161,34 @@ const WHEREVER: readonly ConsistencyLevelName[] = [
   'ALL',
   'SERIAL',
 ];
-const BY_REGION: readonly ConsistencyLevelName[] = [
+const REGIONAL_LEVELS: readonly ConsistencyLevelName[] = [
   'LOCAL_ONE',
   'LOCAL_QUORUM',
   'EACH_QUORUM',
   'LOCAL_SERIAL',
 ];
-const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
+const REPLICAS_NEEDED: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
-/** The consistency levels to offer: those that these replicas and regions allow, plus any already selected. */
+/**
+ * Returns the consistency levels to offer: the levels that these replicas and regions allow, plus
+ * any level that is already selected.
+ */
 function levelsFor(
   { replicas }: QuorumAnalysis,
-  inForce: readonly (ConsistencyLevelName | number)[],
+  selected: readonly (ConsistencyLevelName | number)[],
 ): ConsistencyLevelName[] {
   const regions = new Set(replicas.map(({ region }) => region)).size;
-  return [...WHEREVER, ...BY_REGION].filter((level) => {
-    if (inForce.includes(level)) return true;
-    if (BY_REGION.includes(level)) return regions > 1;
-    return replicas.length >= (NUMBERS[level] ?? 1);
+  return [...GLOBAL_LEVELS, ...REGIONAL_LEVELS].filter((level) => {
+    if (selected.includes(level)) return true;
+    if (REGIONAL_LEVELS.includes(level)) return regions > 1;
+    return replicas.length >= (REPLICAS_NEEDED[level] ?? 1);
   });
 }
 
 function clientTimeoutsOf(
   scenario: Scenario,
   service: string,
-  byHand: ReadonlySet<string>,
+  userSetPaths: ReadonlySet<string>,
 ): ClientTimeouts {
   const phones = scenario.clients.filter(
     (client) => client.service === service && client.key !== undefined && !client.workload,
@@ -194,12 +200,15 @@ function clientTimeoutsOf(
     deadline: same(phones.map(({ deadline }) => deadline)),
     retries: same(phones.map(({ retries }) => retries ?? 0)),
     isSetByUser: phones.some(
-      ({ id }) => byHand.has(`clients.${id}.deadline`) || byHand.has(`clients.${id}.retries`),
+      ({ id }) => userSetPaths.has(`clients.${id}.deadline`) || userSetPaths.has(`clients.${id}.retries`),
     ),
   };
 }
 
-/** The setting changes that restore the defaults of the mode, the replica count and the clients' timeouts. */
+/**
+ * Returns the setting changes that restore the defaults of the mode, the replica count and the
+ * clients' timeouts.
+ */
 export function resetOf({ serviceId, clientTimeouts }: TunableService): SettingChange[] {
   return [
     ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(serviceId, field)),
@@ -219,8 +228,8 @@ export function changeOf<F extends ModeField>(
 }
 
 /**
- * The setting changes needed to set the read or write level. Reads can use Paxos (SERIAL) only if writes use the
- * same level, and Paxos needs strict quorums.
+ * Returns the setting changes needed to set the read or write level. Reads can use Paxos (SERIAL)
+ * only if writes use the same level, and Paxos needs strict quorums.
  */
 export function levelChanges(
   tunable: TunableService,
@@ -239,7 +248,10 @@ export function levelChanges(
   return changes;
 }
 
-/** Sets the replica count, lowering any read or write level that would exceed it. */
+/**
+ * Returns the changes that set the replica count, and that lower any read or write level that would
+ * exceed the new count.
+ */
 export function replicaCountChanges(
   { serviceId, values, quorumAnalysis }: TunableService,
   count: number,
@@ -248,7 +260,7 @@ export function replicaCountChanges(
   const all = (replicas.length / factor.count) * count;
   const tooMany = (['read', 'write'] as const).filter((field) => {
     const asked = values[field];
-    return (typeof asked === 'number' ? asked : (NUMBERS[asked] ?? 0)) > all;
+    return (typeof asked === 'number' ? asked : (REPLICAS_NEEDED[asked] ?? 0)) > all;
   });
   return [
     { path: modeFieldPath(serviceId, replicaCountField(quorumAnalysis)), value: count },

@@ -1,6 +1,8 @@
 /**
- * Stores Tunable mode's quorum options in the run's settings, so that share links include them. In other modes, the
- * options are remembered but not applied.
+ * Applies a change of mode or settings to a run.
+ *
+ * Tunable mode's quorum options are stored in the run's settings, so that share links include them.
+ * In other modes, the options are remembered in `savedTunableSettings` but not applied.
  */
 import { resolveScenario } from '../../engine/internal.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/internal.ts';
@@ -39,7 +41,7 @@ function split(settings: Settings, service: string): { modeSettings: Settings; r
 }
 
 /** Applies `changes` to the settings. Each changed setting moves to the end, as later settings override earlier ones. */
-function changed(settings: Settings, changes: readonly SettingChange[]): Settings {
+function applyChanges(settings: Settings, changes: readonly SettingChange[]): Settings {
   const paths = new Set(changes.map(({ path }) => path));
   return [
     ...settings.filter(({ path }) => !paths.has(path)),
@@ -59,12 +61,12 @@ function withoutBugs(
 ): Run['scenario'] {
   const ended = changes.flatMap(({ path, value }) => (value === null && BUG_PATH.exec(path)) || []);
   if (typeof scenario === 'string' || ended.length === 0) return scenario;
-  const right = structuredClone(scenario);
-  for (const service of Object.values(right.services)) {
+  const fixed = structuredClone(scenario);
+  for (const service of Object.values(fixed.services)) {
     delete service.raft?.bug;
     delete service.dynamo?.bug;
   }
-  return right;
+  return fixed;
 }
 
 /** Matches the path of a circuit breaker, capacity or rate limit setting. */
@@ -74,7 +76,7 @@ const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
  * Turns off circuit breakers, capacity limits and rate limits in a custom scenario, as `changes` asks. They have no
  * "off" value, so they are deleted.
  */
-function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
+function withoutGuards(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
   return changes.reduce((before, { path, value }) => {
     const [, id = '', field, bank = ''] = (value === null && GUARD.exec(path)) || [];
@@ -87,7 +89,10 @@ function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[])
   }, scenario);
 }
 
-/** Compares two runs' injected bugs: null if they are the same, 'putRight' if `after` has none, otherwise 'mistake'. */
+/**
+ * Compares two runs' injected bugs. Returns null if they are the same, 'putRight' if `after` has
+ * none, and otherwise 'mistake'.
+ */
 export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight' | null {
   const bugs = ({ settings, scenario }: Run): readonly unknown[] => [
     ...settings.filter(({ path }) => BUG_PATH.test(path)).map(({ value }) => value),
@@ -121,7 +126,7 @@ export function switched(
   if (Object.keys(resolved.value.services).length > 1) {
     const path = `services.${id}.mode`;
     return {
-      run: { ...run, settings: changed(run.settings, [{ path, value: mode }]) },
+      run: { ...run, settings: applyChanges(run.settings, [{ path, value: mode }]) },
       savedTunableSettings,
     };
   }
@@ -136,20 +141,24 @@ export function switched(
   };
 }
 
+/**
+ * Returns the run with `changes` applied to its settings. If `mode` is given, first switches the
+ * run to that mode.
+ */
 export function tuned(
   { run, savedTunableSettings }: Switched,
   changes: readonly SettingChange[],
   mode?: Mode,
   shown?: Scenario['shown'],
 ): Switched {
-  const under =
+  const base =
     mode === undefined
       ? { run, savedTunableSettings }
       : switched(run, mode, savedTunableSettings, shown);
-  const settings = changed(under.run.settings, changes);
-  const scenario = unguarded(withoutBugs(under.run.scenario, changes), changes);
+  const settings = applyChanges(base.run.settings, changes);
+  const scenario = withoutGuards(withoutBugs(base.run.scenario, changes), changes);
   return {
-    run: { ...under.run, scenario, settings },
-    savedTunableSettings: under.savedTunableSettings,
+    run: { ...base.run, scenario, settings },
+    savedTunableSettings: base.savedTunableSettings,
   };
 }

@@ -30,9 +30,10 @@ export function undoneNotice(interventions: readonly Intervention[]): Notice {
   if (needsFaultNotice(intervention)) {
     return { key: 'undone', parameters: { kind: 'other' }, action: 'redo', intervention };
   }
-  return { key: 'undone', parameters: about(intervention), action: 'redo' };
+  return { key: 'undone', parameters: noticeParameters(intervention), action: 'redo' };
 }
 
+/** Returns the notice for undoing a change to the whole run, such as a new mode or seed. */
 export function changeUndone({ kind, before, after }: RunChange): Notice {
   const { mode, settings } = after.run;
   const modeSetting = settings.findLast(({ path }) => path.endsWith('.mode'))?.value ?? mode;
@@ -47,7 +48,7 @@ export function changeUndone({ kind, before, after }: RunChange): Notice {
   return { key: 'undone', parameters, action: 'redo' };
 }
 
-function about(
+function noticeParameters(
   intervention: Extract<Intervention, { kind: VisibleInterventionKind }>,
 ): Record<string, string | number> {
   if (intervention.kind !== 'invoke')

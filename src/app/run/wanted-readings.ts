@@ -3,8 +3,8 @@ import type { Micros } from '../../engine/internal.ts';
 import type { RunQuery } from '../../worker/shared/messages.ts';
 import type { State, TimelineRequest } from '../state/state.ts';
 
-/** Minimum wall-clock microseconds between metric requests to the worker during playback. */
-const WHILE_PLAYING: Micros = 500_000;
+/** The minimum real time between metric requests to the worker during playback, in microseconds. */
+const MIN_QUERY_INTERVAL: Micros = 500_000;
 
 export class WantedReadings {
   /** The metrics that the UI subscribes to. A metric is listed once per subscriber, as a reference count. */
@@ -17,19 +17,19 @@ export class WantedReadings {
 
   change({ readings, isSubscribed }: TimelineRequest & { kind: 'readings' }): void {
     for (const reading of readings) {
-      const at = this.subscribed.indexOf(reading);
+      const index = this.subscribed.indexOf(reading);
       if (isSubscribed) this.subscribed.push(reading);
-      else if (at >= 0) this.subscribed.splice(at, 1);
+      else if (index >= 0) this.subscribed.splice(index, 1);
     }
     this.invalidate();
   }
 
-  /** Call when the run changes, to force a new request. */
+  /** Makes the next call to `dueQuery` return a query. Call when the run changes. */
   invalidate(): void {
     this.askedAt = null;
   }
 
-  /** The query for all subscribed metrics at `time`, or null if there are none. */
+  /** Returns the query for all subscribed metrics at `time`, or null if there are none. */
   queryAt(time: Micros): RunQuery | null {
     const readings = [...new Set(this.subscribed)];
     return readings.length > 0 ? { kind: 'readings', time, readings } : null;
@@ -41,7 +41,7 @@ export class WantedReadings {
     playing,
     speed,
   }: Pick<State, 'playhead' | 'playing' | 'speed'>): RunQuery | null {
-    const pause = playing ? WHILE_PLAYING * speed.multiplier : 0;
+    const pause = playing ? MIN_QUERY_INTERVAL * speed.multiplier : 0;
     const moved = Math.abs(playhead - (this.askedAt ?? Infinity));
     if (this.subscribed.length === 0 || moved === 0 || moved < pause) return null;
     this.askedAt = playhead;

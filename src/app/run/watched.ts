@@ -1,7 +1,10 @@
 import type { State } from '../state/state.ts';
 import { isInputPrompted } from '../player/guided.ts';
 
-/** True if the opening advances one network hop per button press, as it does with reduced motion. */
+/**
+ * Returns true if the introductory script advances one network hop per button press, as it does
+ * with reduced motion.
+ */
 export const isHopByHop = (state: State): boolean => isInputPrompted(state) && state.reducedMotion;
 
 interface PanelSubscriptions {
@@ -14,6 +17,7 @@ export const watchedBy = (state: State): PanelSubscriptions => ({
   inspector: state.panel === 'inspector',
 });
 
+/** Returns a state update that clears the data of the panels that are not subscribed. */
 export const closedBy = ({
   eventLog,
   inspector,

@@ -11,10 +11,14 @@ interface Parts extends Pick<App, 'store' | 'work'> {
   readonly session: Pick<RunSession, 'intervening' | 'setBranches'>;
 }
 
-/** With the one on screen. */
+/** The maximum number of branches that a run lists, including the branch on screen. */
 export const LISTED_BRANCHES_MAX = 64;
 
-/** Drops first those that only repeat another's actions, then the oldest, and named ones last. It says so for these two. */
+/**
+ * Drops branches until the run is within the limit. Unnamed branches that have no interventions, or
+ * the same interventions as another branch, are dropped first and silently. Then the oldest unnamed
+ * branches are dropped, and named branches last. The user is alerted about those.
+ */
 export function limitBranches({ store, session, work }: Parts): void {
   const { run, playedUntil, branches } = store.getState();
   if (branches.length < LISTED_BRANCHES_MAX || session.intervening) return;
@@ -22,11 +26,11 @@ export function limitBranches({ store, session, work }: Parts): void {
   if (listed.length === branches.length && listed.length <= LISTED_BRANCHES_MAX) return;
   const hasSameActions = (a: Branch, b: Branch): boolean =>
     a !== b && isSameRunPart(a.run.interventions, b.run.interventions);
-  const isRepeat = (one: Branch): boolean =>
-    one.name === null &&
-    (one.run.interventions.length === 0 || listed.some((other) => hasSameActions(one, other)));
+  const isRepeat = (branch: Branch): boolean =>
+    branch.name === null &&
+    (branch.run.interventions.length === 0 || listed.some((other) => hasSameActions(branch, other)));
   while (listed.length > LISTED_BRANCHES_MAX) {
-    const others = listed.filter((one) => divergenceTime(one.run, run) < Infinity);
+    const others = listed.filter((branch) => divergenceTime(branch.run, run) < Infinity);
     const repeat = others.find(isRepeat);
     const dropped = repeat ?? others.find(({ name }) => name === null) ?? others[0] ?? listed[0]!;
     listed.splice(listed.indexOf(dropped), 1);

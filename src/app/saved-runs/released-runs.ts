@@ -1,4 +1,7 @@
-/** Version 0.1.0 kept the user's own run among the preferences, and one replaced run under a key of its own. */
+/**
+ * Migrates the runs that version 0.1.0 saved. That version stored the user's run inside the
+ * preferences, and the previous run under a separate key.
+ */
 import {
   NOTHING_SAVED,
   OWN_RUN_KEY,
@@ -16,7 +19,10 @@ import type { StoredRun } from './stored-run.ts';
 const REPLACED_KEY = 'cap-local-replaced';
 const LARGE_RUN_KEY = 'cap-local-run';
 
-/** Moves them out of `place`, and returns the user's own. Each is cleared only once it is stored anew. */
+/**
+ * Moves the old runs from `place` to My work and the current storage key, and returns the user's
+ * current run. Each old entry is cleared only after its run has been stored again.
+ */
 export function importReleasedRuns(
   work: WorkLibrary,
   place: Storage,
@@ -32,10 +38,12 @@ export function importReleasedRuns(
   const saved = readSaved(place);
   const { runId, fragment, playhead } = saved;
   const large = readRunText(place, LARGE_RUN_KEY) || readRunText(shared, LARGE_RUN_KEY);
-  // The oldest releases gave the run no id, and 0 stands for a visit.
+  // The oldest releases saved no run id. Use 1 then, because id 0 marks a run that is not the
+  // user's own.
   const own = storedRunOf({ id: runId || 1, fragment, playhead, text: fragment ? '' : large });
   if (!own?.text) return null;
-  // An import that failed for lack of space runs again, and must not replace a newer run.
+  // Do not overwrite an existing run. An import that failed for lack of space is repeated later,
+  // and by then a newer run may have been saved.
   const isMoved = (): boolean =>
     readRunText(place, OWN_RUN_KEY) !== '' || writeRunText(place, JSON.stringify(own), OWN_RUN_KEY);
   if (keep(own) && isMoved()) {

@@ -1,19 +1,25 @@
-/** The runs among the items of My work. */
+/**
+ * Stores runs as items of My work, the user's library on this device, and limits how many are kept.
+ */
 import { newItem } from '../my-work/library.ts';
 import type { WorkAlert, WorkItem, WorkLibrary } from '../state/work.ts';
 import { openStored, runOfItem } from './stored-run.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** How many earlier runs are kept, besides those that have a name or a named branch. */
+/**
+ * The number of earlier runs that are kept. Runs that have a name or a named branch do not count,
+ * and are always kept.
+ */
 export const EARLIER_RUNS_MAX = 10;
 
-/** Newest first. */
+/** Returns the items of My work that are runs, newest first. */
 export const runItems = (work: WorkLibrary): WorkItem[] =>
   work.list().filter(({ kind }) => kind === 'run');
 
 export const itemOfRun = ({ text, ...place }: StoredRun): WorkItem =>
   newItem({ kind: 'run', title: '', text, place });
 
+/** Adds an alert of this kind for each of `items`. */
 export function alertOf(work: WorkLibrary, kind: WorkAlert['kind'], items: readonly WorkItem[]) {
   if (items.length > 0)
     work.status.setState(({ alerts }) => ({
@@ -22,14 +28,16 @@ export function alertOf(work: WorkLibrary, kind: WorkAlert['kind'], items: reado
 }
 
 /**
- * Makes `run` the newest item, in place of the one that holds `earlierText`. If another tab has changed that item, none
- * holds the text any more, and both versions stay. Returns true if it added an item.
+ * Saves `run` as the newest item of My work, replacing the item whose text is `earlierText`. If
+ * another tab has changed that item, no item matches, so both versions are kept. Returns true if a
+ * new item was added.
  */
 export function keepRun(work: WorkLibrary, run: StoredRun, earlierText?: string): boolean {
   const items = runItems(work);
   const earlier = items.find(({ text }) => text === earlierText);
   const item = itemOfRun(run);
-  // The order must hold within a millisecond, and after the clock was set back.
+  // Make the timestamp later than that of every other run, even if two saves fall in the same
+  // millisecond or the clock was set back.
   const savedAt = Math.max(item.savedAt, (items[0]?.savedAt ?? 0) + 1);
   work.restore({ ...item, ...(earlier && { id: earlier.id, name: earlier.name }), savedAt });
   return !earlier;
@@ -38,15 +46,19 @@ export function keepRun(work: WorkLibrary, run: StoredRun, earlierText?: string)
 const hasNamedBranch = (item: WorkItem): boolean =>
   openStored(runOfItem(item))?.branches.some(({ name }) => name !== null) === true;
 
-/** Removes the unnamed runs past the limit, and says so. Those with a text in `inUse` do not count. */
+/**
+ * Removes duplicate runs, and the oldest unnamed runs beyond the limit. The user is alerted about
+ * the oldest runs. Runs whose text is in `inUse` are neither counted nor removed.
+ */
 export function dropOldestRuns(work: WorkLibrary, inUse: readonly (string | undefined)[]): void {
   const earlier = runItems(work).filter(({ name, text }) => name === '' && !inUse.includes(text));
   const distinct = earlier.filter(
     (item) => item === earlier.find(({ text }) => text === item.text),
   );
-  // Reading every run takes time, so that waits until one may have to go.
+  // Checking for named branches decodes every run, which is slow, so do that only if the limit may
+  // be exceeded.
   const counted =
-    distinct.length > EARLIER_RUNS_MAX ? distinct.filter((one) => !hasNamedBranch(one)) : [];
+    distinct.length > EARLIER_RUNS_MAX ? distinct.filter((item) => !hasNamedBranch(item)) : [];
   const oldest = counted.slice(EARLIER_RUNS_MAX);
   for (const item of earlier)
     if (!distinct.includes(item) || oldest.includes(item)) work.remove(item.id);

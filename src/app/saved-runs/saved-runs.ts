@@ -1,6 +1,17 @@
 /**
- * Saves the run on screen. Every run with work in it is an item of My work from its first change, so nothing needs
- * rescuing when it is replaced. Two keys only say which run a reload, and a new tab, return to.
+ * Saves the run on screen to browser storage and to the URL.
+ *
+ * A run is either the user's own, identified by `ownRunId`, or a visit: a temporary run such as a
+ * lesson or a received link, which is stored with id 0.
+ *
+ * Every run that the user has worked on is saved as an item of My work (the user's library) from
+ * its first change. So replacing a run can never lose it. `OWN_RUN_KEY` only selects which run to
+ * reopen: its value in the tab's storage is for a reload, and its value in the shared storage is
+ * for a new tab.
+ *
+ * Several tabs may hold the same run. An item is therefore matched by the text that this tab last
+ * saved, and not by id. If another tab has changed the item, nothing matches, and both versions are
+ * kept.
  */
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import { boardLinkOf } from '../state/board.ts';
@@ -40,20 +51,26 @@ export interface SavedRunsParts extends Pick<App, 'store' | 'player' | 'tabStora
 }
 
 const VISIT_KEY = 'cap-local-visit';
-/** Holds the ids of the damaged items that the user has been told of. */
+/** The storage key for the ids of the damaged items that have already been reported to the user. */
 const DAMAGED_KEY = 'cap-local-damaged';
-/** Holds the last few addresses of the tab's own run. */
+/** The storage key for the last few URL fragments of this tab's own run. */
 const ADDRESSES_KEY = 'cap-local-own-addresses';
 const ADDRESSES_MAX = 4;
-const STORED = ['branches', 'comparedRuns', 'title', 'lock', 'savedTunableSettings'] as const;
+const STORED_FIELDS = ['branches', 'comparedRuns', 'title', 'lock', 'savedTunableSettings'] as const;
 
 class SavedRuns {
   private readonly app: SavedRunsParts;
-  /** This tab's own run. It is held here too, since storage may be blocked or full. */
+  /** This tab's own run. A copy is kept in memory, since storage may be blocked or full. */
   private tabRun: StoredRun | null;
-  /** By id, the text that this tab last opened or saved: the version that its next change replaces. */
+  /**
+   * The text that this tab last opened or saved for each run id. The run's next change replaces the
+   * item with that text.
+   */
   private readonly texts = new Map<number, string>();
-  /** The id of the run that was opened from storage, until it has been saved. */
+  /**
+   * The id of the run that was just opened from storage. The field is reset to null when the run is
+   * next saved.
+   */
   private openedId: number | null = null;
   private readonly encoded = new WeakMap<State['run'], { parts: unknown[]; text: string }>();
 
@@ -71,7 +88,10 @@ class SavedRuns {
     work.status.subscribe(() => store.getState().page && this.offerEarlier());
   }
 
-  /** The user's own run, as far as it was played: this tab's or, until it has shown one, the one changed last. */
+  /**
+   * The user's own run, including its latest playhead. This is the tab's run or, if this tab has
+   * not shown one yet, the run that any tab changed last.
+   */
   get own(): StoredRun | null {
     this.saveLeft(this.app.ownRun.lastShown);
     return this.lastOwn;
@@ -81,14 +101,17 @@ class SavedRuns {
     return this.tabRun ?? this.readOwn(this.app.ports.storage);
   }
 
-  /** The run that the user's own has replaced last. */
+  /** The most recently saved run of the user's, other than their current run. */
   get earlier(): StoredRun | undefined {
     const ownText = this.lastOwn?.text;
     const runs = runItems(this.app.work).map(runOfItem);
     return runs.find(({ id, text }) => id !== 0 && text !== ownText);
   }
 
-  /** What an entry of the browser's history stands for. The entry may hold a run as it was before later changes. */
+  /**
+   * Returns the stored run that a browser history entry refers to. The entry's `fragment` may be
+   * out of date, so a run of the user's is matched by id, and includes its later changes.
+   */
   atEntry(fragment: string, ownRunId: number | null): StoredRun | undefined {
     const { own } = this;
     if (own?.id === ownRunId) return own;
@@ -101,8 +124,11 @@ class SavedRuns {
   }
 
   /**
-   * True if `fragment` is the address of the user's own run. A reload takes the address that it began with, and Chromium
-   * forgets whose that was if the run is saved before the page has gone.
+   * Returns true if `fragment` is the URL fragment of the user's own run.
+   *
+   * After a reload, the run's last few fragments also count. A reload uses the URL from the moment
+   * it began. If the run is saved again before the page unloads, Chromium loses the history state
+   * that identifies that URL as the user's.
    */
   isOwnAddress(fragment: string): boolean {
     const isReload = this.app.ports.reloaded === true && !this.app.opener.hasRun;
@@ -114,7 +140,7 @@ class SavedRuns {
     return readRunText(this.app.tabStorage, ADDRESSES_KEY).split(' ');
   }
 
-  /** Records that the run on screen has come from `stored`. */
+  /** Records that the run on screen was opened from this stored run. */
   opened({ id, text }: StoredRun): void {
     const { ownRunId } = this.app.store.getState();
     this.texts.set(ownRunId ?? 0, text);
@@ -132,7 +158,9 @@ class SavedRuns {
     alertOf(work, 'damaged', isKnown ? [] : [item]);
   }
 
-  /** The plain address no longer opens `stored`. */
+  /**
+   * Clears the saved reference to `stored`, so that a reload or a new tab no longer opens that run.
+   */
   forget(stored: StoredRun): void {
     const { storage, tabStorage } = this.app.ports;
     if (this.tabRun?.text === stored.text) this.tabRun = null;
@@ -153,7 +181,10 @@ class SavedRuns {
     ports.address.write(boardLinkOf(store).getState().fragment ?? fragment, shown.ownRunId);
   }
 
-  /** Saves the user's own run, which may have left the screen since it was last saved. */
+  /**
+   * Saves the user's own run from `state`, the last state in which that run was on screen. Does
+   * nothing if the run has not changed since the last save.
+   */
   saveLeft(state: State | null): void {
     if (!state) return;
     const { id, playhead, text } = this.tabRun ?? {};
@@ -161,7 +192,10 @@ class SavedRuns {
       this.saveOwn(state, offerOf(state, state.playhead, null, {}).fragment);
   }
 
-  /** Call before another run takes the place of a visit. */
+  /**
+   * Saves the visit in `state` if the user has changed it. Call before another run replaces a
+   * visit.
+   */
   leaveVisit(state: State): void {
     if (this.isChangedVisit(state))
       this.saveVisit(state, offerOf(state, state.playhead, null, {}).fragment);
@@ -175,7 +209,7 @@ class SavedRuns {
 
   private textOf(state: State): string {
     const encoded = this.encoded.get(state.run);
-    const parts = STORED.map((field) => state[field]);
+    const parts = STORED_FIELDS.map((field) => state[field]);
     if (encoded?.parts.every((part, i) => part === parts[i])) return encoded.text;
     const text = storedText(changeableOf(state));
     this.encoded.set(state.run, { parts, text });
@@ -193,13 +227,15 @@ class SavedRuns {
     const before = this.lastOwn;
     const isChanged = this.texts.get(run.id) !== run.text;
     const isReplacing = before?.id !== run.id;
-    // Undo has returned to a run as it once was, which must not replace what the run has become since.
+    // If Undo has returned to an old version of another run, save that version as a separate item.
+    // It must not overwrite the run's newer version.
     if (isReplacing && this.openedId !== run.id && this.texts.has(run.id))
       this.texts.set(run.id, run.text);
     this.openedId = null;
     if (isReplacing && before && isWorthKeeping(before)) keepRun(work, before, before.text);
     const isAdded = this.saveItem(run, hasWork(state), state.playing);
-    // Playing is no change, so it never takes the place of a run that another tab has changed.
+    // Write to the shared storage only if the run is new or changed, or is already stored there.
+    // Mere playback must not displace a run that another tab has changed.
     const isShared = isReplacing || isChanged || this.readOwn(ports.storage)?.text === run.text;
     const json = JSON.stringify(run);
     for (const place of isShared ? [ports.storage, ports.tabStorage] : [ports.tabStorage])
@@ -214,20 +250,25 @@ class SavedRuns {
 
   private saveVisit(state: State, fragment: string): void {
     const { storage, tabStorage } = this.app.ports;
-    // The address holds the rest, unless the run is too large for it.
-    const isWhole = fragment !== '' && (state.guided || state.codeEditor || state.embedded);
-    const run = !isWhole && { id: 0, fragment, ...momentsOf(state), text: this.textOf(state) };
+    // A script, the code editor or an embed can be restored from the URL alone, so store nothing
+    // for them unless the run is too large for the URL.
+    const isUrlEnough = fragment !== '' && (state.guided || state.codeEditor || state.embedded);
+    const run = !isUrlEnough && { id: 0, fragment, ...momentsOf(state), text: this.textOf(state) };
     if (run) writeRunText(tabStorage, JSON.stringify(run), VISIT_KEY);
     if (run && this.isChangedVisit(state) && this.saveItem(run, true, state.playing))
       this.dropOldest();
-    // Making slides goes through a lesson in place of the learner.
+    // Remember an unfinished lesson only if a learner is going through it. That excludes embeds,
+    // answers to questions, and code that steps through a lesson to make slides.
     const isStudied = !state.embedded && !inAnswer(state) && !this.app.player.isStepping;
     if (!isStudied || !currentLessonPlace(state)) return;
     const { index, script } = state.guided!;
     writeRunText(storage, index < script.steps.length - 1 ? fragment : '', UNFINISHED_KEY);
   }
 
-  /** Brings the run's item up to date. Returns true if it added one. */
+  /**
+   * Updates, adds or removes the run's item in My work. `isWanted` is true if the run is worth
+   * keeping. Returns true if an item was added.
+   */
   private saveItem(run: StoredRun, isWanted: boolean, isPlaying: boolean): boolean {
     const { work } = this.app;
     const earlierText = this.texts.get(run.id);
@@ -235,7 +276,8 @@ class SavedRuns {
     const isChanged = earlierText !== run.text;
     if (!isChanged && isPlaying) return false;
     const item = runItems(work).find(({ text }) => text === earlierText);
-    // An unchanged run has no item if storage was full, or if another tab has changed the item.
+    // Save a changed run if it is worth keeping or has a name. Also save an unchanged run that has
+    // no item, which happens if storage was full or another tab has changed the item.
     if (isChanged ? isWanted || item?.name : isWanted && !item)
       return keepRun(work, run, earlierText);
     if (item && isChanged) work.remove(item.id);
@@ -266,7 +308,8 @@ class SavedRuns {
   private reportDamagedItems(): void {
     const { work, ports } = this.app;
     const known = readRunText(ports.storage, DAMAGED_KEY).split(' ');
-    // Those that were set aside have a time, and were reported then.
+    // Look only at items with no timestamp. The items that `setAside` created have a timestamp, and
+    // were already reported.
     const damaged = work.list().filter(({ kind, savedAt }) => kind === 'damaged' && savedAt === 0);
     const unknown = damaged.filter(({ id }) => !known.includes(id));
     if (unknown.length > 0)

@@ -1,4 +1,4 @@
-/** A run as the browser stores it. */
+/** Converts a run to and from the form in which it is kept in browser storage. */
 import { LIMITS } from '../../engine/internal.ts';
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
@@ -16,18 +16,29 @@ import type { WorkItem } from '../state/work.ts';
 import { playgroundRun } from '../traffic-choice.ts';
 
 export interface StoredRun {
-  /** Its `ownRunId`, or 0 for a visit. */
+  /**
+   * The run's `ownRunId`, or 0 for a visit (a temporary run, such as a lesson or a received link).
+   */
   readonly id: number;
-  /** Its address, which holds the moment and what was in view. '' if the run is too large for one. */
+  /**
+   * The run's URL fragment, which also records the playhead and what was displayed. It is '' if the
+   * run is too large for a URL.
+   */
   readonly fragment: string;
   readonly playhead: Micros;
-  /** How far it had been played, if that is later than `playhead`. */
+  /**
+   * The furthest time to which the run was played. The field is set only if that is later than
+   * `playhead`.
+   */
   readonly playedUntil?: Micros;
-  /** All that the user can change, as a link of any size or as a run file. Playing does not alter it. */
+  /**
+   * Everything that the user can change in the run, encoded as a link without a size limit or as a
+   * run file. Playback does not alter this text.
+   */
   readonly text: string;
 }
 
-/** Null unless `data` has the fields of a stored run. */
+/** Returns `data` as a stored run, or null if it lacks the required fields. */
 export function storedRunOf(data: unknown): StoredRun | null {
   const { id, fragment, playhead, playedUntil, text } = (data ?? {}) as Record<string, unknown>;
   if (typeof fragment !== 'string' || typeof text !== 'string') return null;
@@ -35,6 +46,7 @@ export function storedRunOf(data: unknown): StoredRun | null {
   return { id: count(id), fragment, ...moments, text: text || fragment };
 }
 
+/** Returns the playhead, together with `playedUntil` if that is later. */
 export const momentsOf = ({ playhead, playedUntil }: Pick<State, 'playhead' | 'playedUntil'>) =>
   playedUntil > playhead ? { playhead, playedUntil } : { playhead };
 
@@ -44,22 +56,24 @@ export const readStoredRun = (storage: Storage, key: string): StoredRun | null =
 export const runOfItem = ({ place, text }: WorkItem): StoredRun =>
   storedRunOf({ fragment: '', ...place, text }) ?? { id: 0, fragment: '', playhead: 0, text };
 
-type Changeable = Pick<LinkContent, 'run' | 'branches' | 'comparedRuns' | 'title'> &
+type EditableContent = Pick<LinkContent, 'run' | 'branches' | 'comparedRuns' | 'title'> &
   Partial<Pick<LinkContent, 'savedTunableSettings' | 'lock'>>;
 
-export function changeableOf(state: State): Changeable {
+/** Returns the parts of the state that the user can change and that are saved with the run. */
+export function changeableOf(state: State): EditableContent {
   const { run, playedUntil, comparedRuns, title, lock, savedTunableSettings } = state;
   const branches = listedBranches(run, playedUntil, state.branches);
   return { run, branches, comparedRuns, title, lock, savedTunableSettings };
 }
 
-export function storedText(content: Changeable): string {
+export function storedText(content: EditableContent): string {
   const link = encodeLink({ ...content, playhead: 0 }, IN_STORAGE);
-  // A run that the link refuses is stored all the same, so that it can be downloaded.
+  // If the run cannot be encoded as a link, store it as a run file, so that the user can still
+  // download it.
   return link.ok ? link.value : runFileText(content.run);
 }
 
-function openWhole(text: string): LinkContent | null {
+function decodeStoredText(text: string): LinkContent | null {
   const file = text.startsWith('{')
     ? orNull(() => JSON.parse(text) as { interventions: unknown[] })
     : null;
@@ -68,14 +82,14 @@ function openWhole(text: string): LinkContent | null {
   return opened.ok ? { ...opened.link, ...(isCutShort && { isCutShort }) } : null;
 }
 
-/** Null if it is damaged, or no longer valid. */
+/** Decodes a stored run. Returns null if the run is damaged or no longer valid. */
 export function openStored({
   fragment,
   text,
   playhead,
   playedUntil = 0,
 }: StoredRun): LinkContent | null {
-  const whole = openWhole(text);
+  const whole = decodeStoredText(text);
   if (!whole) return null;
   const address = fragment === '' ? null : openFragment(fragment);
   if (!address?.ok) return upToLimits({ ...whole, ...momentsOf({ playhead, playedUntil }) });
@@ -83,25 +97,35 @@ export function openStored({
   return { ...address.link, branches, savedTunableSettings };
 }
 
-export const hasOwnActions = ({ run, branches }: Changeable): boolean =>
+/**
+ * Returns true if the user has intervened in the run or in one of its branches, or has named a
+ * branch.
+ */
+export const hasOwnActions = ({ run, branches }: EditableContent): boolean =>
   run.interventions.length > 0 ||
   branches.some((branch) => branch.name !== null || branch.run.interventions.length > 0);
 
-/** False for a playground in which only a mode and a level of traffic were chosen. */
-export function hasWork(content: Changeable): boolean {
+/**
+ * Returns true if the run is worth saving. Returns false only for a playground run in which the
+ * user has chosen nothing but a mode and a traffic level.
+ */
+export function hasWork(content: EditableContent): boolean {
   const { run, comparedRuns, savedTunableSettings = [] } = content;
   if (!isPlayground(run) || hasOwnActions(content)) return true;
   const fresh = playgroundRun(run.scenario as string, NO_STORAGE);
   const traffic = trafficChanges(run, 'off').map(({ path }) => path);
   const isChosen = (setting: Run['settings'][number]): boolean =>
-    !traffic.includes(setting.path) && !fresh.settings.some((one) => isAlike(one, setting));
+    !traffic.includes(setting.path) && !fresh.settings.some((standard) => isAlike(standard, setting));
   return [run, ...comparedRuns].some(
     ({ seed, settings }) =>
       seed !== fresh.seed || [...settings, ...savedTunableSettings].some(isChosen),
   );
 }
 
-/** One that cannot be read may hold anything. */
+/**
+ * Returns true if a stored run contains work of the user's. A run that cannot be decoded also
+ * counts, because it might contain work.
+ */
 export function isWorthKeeping(stored: StoredRun): boolean {
   const link = openStored(stored);
   return !link || hasWork(link);

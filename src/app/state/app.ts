@@ -10,17 +10,21 @@ export type { FlightFrame, Frame, ReplicaFrame } from '../../worker/shared/frame
 
 export interface App extends StoreAndActions {
   readonly player: Player;
-  /** Storage that survives a reload. It may be blocked or full. */
+  /** Storage that survives a reload, and that new tabs can read too. It may be blocked or full. */
   readonly storage: Storage;
-  /** The same, for this tab alone. */
+  /** Storage that survives a reload, but is private to this tab. */
   readonly tabStorage: ListableStorage;
+  /** My work, the library of what the user has made on this device. */
   readonly work: WorkLibrary;
   readonly frame: () => Frame | null;
   /** Calls `listener` with each new frame, at most once per animation frame. Returns an unsubscribe function. */
   readonly onFrame: (listener: (frame: Frame) => void) => () => void;
   /** One App per compared run in `State.comparedRuns`. */
   readonly comparedApps: () => readonly App[];
-  /** Runs replays in this run's worker. */
+  /**
+   * Opens a task worker that replays variants of the run inside this run's own worker, whose code
+   * is already compiled.
+   */
   readonly openReplays: OpenTaskWorker;
   readonly start: () => void;
   readonly save: () => void;

@@ -1,4 +1,4 @@
-/** What the whiteboard's page and the rest of the app hand each other. */
+/** The state that the whiteboard's page shares with the rest of the app. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/internal.ts';
@@ -8,9 +8,15 @@ import { perApp } from './per-app.ts';
 export const WHITEBOARD = 'whiteboard';
 
 interface BoardLink {
-  /** The run of a link or file, until the page has shown it. So long, the address is not replaced. */
+  /**
+   * A run from a link or file that the whiteboard has not shown yet. While it is set, the URL is
+   * not replaced.
+   */
   readonly received: Run | null;
-  /** While the page is open, the address bar holds this in place of the run on the map. */
+  /**
+   * The URL fragment of the whiteboard's run. While the whiteboard is open, the address bar shows
+   * this fragment instead of that of the run on the map.
+   */
   readonly fragment: string | null;
 }
 

@@ -5,9 +5,13 @@
 import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 
+/** A snapshot of the run and its playhead, which undo or redo can restore. */
 export interface RunVersion {
   readonly run: Run;
-  /** Null if the run was a visit. */
+  /**
+   * The id of the user's own run, or null if the run was a temporary one, such as a lesson or a
+   * received link.
+   */
   readonly ownRunId?: number | null;
   readonly title?: string | null;
   readonly branches?: readonly Branch[];
@@ -16,14 +20,18 @@ export interface RunVersion {
   readonly playhead: Micros;
   /** The furthest simulated time that playback has reached. */
   readonly playedUntil: Micros;
-  /** Redo stack of interventions, newest last. */
+  /** The redo stack of interventions, newest last. */
   readonly undone: readonly (readonly Intervention[])[];
 }
 
 export interface RunChange {
   /**
-   * What changed. `rule`: the consistency mode. `numbers`: another setting. `start`: the run was restarted. `run`: it
-   * was replaced. `shown`: a demo played.
+   * What changed.
+   * - `rule`: the consistency mode.
+   * - `numbers`: another setting.
+   * - `seed`: the random seed.
+   * - `start`: the run was restarted.
+   * - `run`: another run replaced the run.
    */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run';
   readonly before: RunVersion;
@@ -46,10 +54,10 @@ const sameInterventions = (a: Run, b: Run): boolean =>
   JSON.stringify(a.interventions) === JSON.stringify(b.interventions);
 
 /**
- * The run to show after an undo or redo. The playhead stays put if only the mode (`rule`), settings (`numbers`) or seed
- * changes.
+ * Returns the run to show after an undo or redo. The playhead does not move if only the mode
+ * (`rule`), the settings (`numbers`) or the seed changes.
  */
-function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
+function versionToShow({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
   return staying ? { ...to, playhead: now.playhead, playedUntil: now.playedUntil } : to;
 }
@@ -61,15 +69,18 @@ export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoSte
   if (now.run.interventions.length > 0 && !sameInterventions(last.after.run, now.run)) return null;
   const change = { ...last, after: now };
   const changes = { done: done.slice(0, -1), undone: [...undone, change] };
-  return { change, changes, targetVersion: landing(last, last.before, now) };
+  return { change, changes, targetVersion: versionToShow(last, last.before, now) };
 }
 
-/** Redoes the last undone change. Null if there is none, or if an intervention must be redone first. */
+/**
+ * Redoes the last undone change. Returns null if there is none, or if an intervention must be
+ * redone first.
+ */
 export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
   const change = undone.at(-1);
   if (!change || !sameInterventions(change.before.run, now.run)) return null;
   const changes = { done: [...done, change], undone: undone.slice(0, -1) };
-  return { change, changes, targetVersion: landing(change, change.after, now) };
+  return { change, changes, targetVersion: versionToShow(change, change.after, now) };
 }
 
 /** Undoes one change after another until the current run is `run`. Returns null if the undo stack runs out first. */

@@ -1,3 +1,8 @@
+/**
+ * Answers questions about where the user is: which page is open, which page a URL names, and
+ * whether a run belongs to the playground.
+ */
+
 import { descriptorOf, panelIds } from './panels.ts';
 import type { PanelId, Playground, State } from './state.ts';
 import { inOpening, inLesson, isRecording } from '../player/guided.ts';
@@ -11,9 +16,13 @@ export const PLAYGROUNDS = {
   india: 'india',
 } as const satisfies Record<Playground, string>;
 
-/** A page has an address, and gets an entry in the browser's history. */
+/**
+ * Returns true if the panel is a full page. A page has its own URL query parameter, and gets an
+ * entry in the browser's history.
+ */
 export const isPage = (panel: PanelId | null): boolean => descriptorOf(panel).address !== undefined;
 
+/** Returns the query parameter that opens `page`. */
 export const addressOf = (page: PanelId): string => descriptorOf(page).address ?? '';
 
 const pageAddresses = (): Record<PanelId, string> =>
@@ -23,7 +32,10 @@ const pageAddresses = (): Record<PanelId, string> =>
       .map((page) => [page, addressOf(page)]),
   );
 
-/** The page that is on screen once `panel` has opened, if `page` was before. Null stands for the run. */
+/**
+ * Returns the page that is on screen after `panel` opens, given that `page` was on screen before.
+ * Null means that the run is shown instead of a page.
+ */
 export function pageBehind(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;
   return descriptorOf(panel).overPage ? page : null;
@@ -41,19 +53,28 @@ export const playgroundIn = (search: string): Playground | null => namedIn(searc
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
-/** A system, a user's protocol and a read-only link are always visits. */
+/**
+ * Returns true if the run can become the user's own run. A system, a run with a user's protocol and
+ * a read-only link cannot, and are only ever shown temporarily.
+ */
 export const isOwnable = ({ run, lock }: Pick<LinkContent, 'run' | 'lock'>): boolean =>
   lock === 'none' &&
   (typeof run.scenario === 'string' ? isPlayground(run) : !run.scenario.system) &&
   protocolSourceOf(run) === undefined;
 
-/** True in the playground, and on a map from Build: there too the traffic pays from the phones' wallet. */
+/**
+ * Returns true if the background traffic pays from the same wallet as the user's phones. That is
+ * the case in the playground, and on a map from the topology editor (Build).
+ */
 export const sharesWallet = (run: State['run']): boolean =>
   typeof run.scenario === 'string'
     ? isPlayground(run)
     : !run.scenario.system && run.scenario.crowd?.key !== undefined;
 
-/** The current free-play scenario. Null in the opening, a lesson, the recorder, the code editor, a system or a custom scenario. */
+/**
+ * Returns the current free-play scenario. Returns null in the introduction, a lesson, the recorder,
+ * the code editor, a system or a custom scenario.
+ */
 export function playgroundOf({ run, guided, codeEditor }: State): Playground | null {
   return isPlayground(run) &&
     !codeEditor &&

@@ -25,16 +25,22 @@ export interface ShareLinkOptions {
 }
 
 export interface ShareLinkResult {
-  /** The fragment without '#'; '' if the run is too large for a link. */
+  /** The URL fragment without '#', or '' if the run is too large for a link. */
   readonly fragment: string;
-  /** Number of the run's branches omitted to keep the share link within its size limit. */
+  /**
+   * The number of the run's branches that were omitted to keep the share link within its size
+   * limit.
+   */
   readonly omittedBranchCount: number;
 }
 
 export interface DocumentState {
-  /** Identifies the user's own run through all its changes. Null while a visit is on screen. */
+  /**
+   * The id of the user's own run, which stays the same through all changes to that run. The id is
+   * null during a visit: a temporary run, such as a lesson or a received link.
+   */
   readonly ownRunId: number | null;
-  /** True if the user's own run has replaced another, which can be brought back. */
+  /** True if the user's own run has replaced an earlier run, which `bringBackRun` can reopen. */
   readonly hasReplacedRun: boolean;
   /** The title that the sender of a share link gave the run. */
   readonly title: string | null;
@@ -42,9 +48,12 @@ export interface DocumentState {
   /** The run opened from a shared link, while its banner is showing. */
   readonly sharedRun?: Run | null;
   readonly embedded: boolean;
-  /** True while an embed or figure is scrolled out of its page's view. It then gets no animation frames. */
+  /**
+   * True while an embedded app or figure is scrolled out of the viewport. The app then requests no
+   * animation frames.
+   */
   readonly isOutOfView?: boolean;
-  /** Set while the editor of a user's protocol stands beside the map. */
+  /** The state of the protocol code editor while it is shown beside the map, and otherwise null. */
   readonly codeEditor: { readonly challenge: string | null } | null;
 }
 
@@ -54,19 +63,25 @@ export interface DocumentActions {
    * notice, playback starts and `panel` opens.
    */
   readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
-  /** Opens an entry of the browser's history. `ownRunId` is undefined for a link that the user has followed. */
+  /**
+   * Opens the run of a browser history entry. `ownRunId` is undefined for a link that the user has
+   * followed.
+   */
   readonly openEntry: (fragment: string, ownRunId: number | null | undefined) => void;
-  /** Puts the user's own run aside, and shows a new run on `map` for a lesson or a tool to replace. */
+  /**
+   * Saves the user's own run, and starts a temporary run on `map`. A lesson or a tool can then
+   * replace that run without affecting the user's.
+   */
   readonly beginVisit: (map?: string) => void;
   /** Stops the player, and makes the run on screen the user's own. */
   readonly adoptRun: () => void;
-  /** Swaps the user's own run for the one that it replaced. */
+  /** Reopens the earlier run that the user's own run replaced. */
   readonly bringBackRun: () => void;
-  /** Opens a run of My work. */
+  /** Opens a run that is saved in My work. */
   readonly openRunItem: (item: WorkItem) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */
   readonly showRun: (run: Run, playhead: Micros) => void;
-  /** Visits a run, as an undoable change. */
+  /** Opens a run as a visit, without replacing the user's own run. This can be undone. */
   readonly openRun: (run: Run, playhead: Micros) => void;
   readonly openFile: (text: string) => void;
   /** Reads and opens a file. An oversized file is rejected without being read. */

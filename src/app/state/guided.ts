@@ -1,8 +1,11 @@
 export interface GuidedActions {
-  /** Presses the main button of the script that is playing. */
+  /** Acts as a press of the main button in the script that is playing. */
   readonly proceed: () => void;
   readonly skipOpening: () => void;
   readonly startOpening: () => void;
-  /** Starts the opening with reduced motion, so that each press advances one network hop. */
+  /**
+   * Starts the opening (the introduction) with reduced motion, so that each press advances one
+   * network hop.
+   */
   readonly startOpeningHopByHop: () => void;
 }

@@ -4,7 +4,10 @@ import { setOpenedFromPage } from './origin.ts';
 import { openPageAt } from './page-place.ts';
 import { perApp } from './per-app.ts';
 
-/** A puzzle that the user has just chosen starts anew. After a reload, the last try goes on. */
+/**
+ * Records whether the user has just chosen the puzzle. A newly chosen puzzle starts from the
+ * beginning, whereas after a reload the last attempt continues.
+ */
 export const puzzleVisit = perApp(() => ({ isNew: false }));
 
 export function openPuzzle(app: App, id: string): void {

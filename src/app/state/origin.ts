@@ -1,4 +1,8 @@
-/** Closes a visit to where it was opened from. `pushHistoryEntry` notes that place as the visit begins. */
+/**
+ * Returns the user to the screen from which they opened a lesson, a system or another temporary
+ * view (a visit). That screen is called the origin, and `pushHistoryEntry` records it when the
+ * visit begins.
+ */
 import type { App } from './app.ts';
 import { addressOf } from './destinations.ts';
 import { setPlaceOn } from './page-place.ts';
@@ -8,17 +12,28 @@ import { isOpenedFromPage, updateEntry } from '../routes/browser-history.ts';
 
 export const originAt = (page: PanelId | null): Origin => ({ page, panel: page, fragment: '' });
 
-/** A puzzle is a page and not a run, so the history entry before it is where it was opened from. */
-export const setOpenedFromPage = (isSo: boolean): void => updateEntry({ isOpenedFromPage: isSo });
+/**
+ * Records whether the current puzzle was opened from another page of the app. A puzzle is a page
+ * and not a run, so it has no origin, and closing it goes to the previous history entry.
+ */
+export const setOpenedFromPage = (isOpened: boolean): void => updateEntry({ isOpenedFromPage: isOpened });
 
+/**
+ * Goes back in the browser's history if the current page was opened from another page of the app.
+ * Otherwise calls `otherwise`.
+ */
 export const returnToPageBefore = (otherwise: () => void): void =>
   isOpenedFromPage() ? history.back() : otherwise();
 
-/** `fallback` is the page for a visit that was opened by its address, or null for the user's own run. */
+/**
+ * Closes the current visit and returns to its origin. A visit that was opened directly by its URL
+ * has no origin, and goes to the page `fallback` instead, or to the user's own run if `fallback` is
+ * null.
+ */
 export function returnToOrigin({ store, actions }: App, fallback: PanelId | null): void {
   const { page, panel, place, fragment, outer } = store.getState().origin ?? originAt(fallback);
   if (page !== null) {
-    // The visit waits behind the page, so that the browser's Back returns to it.
+    // Leave the visit loaded behind the page, so that the browser's Back returns to the visit.
     actions.openPanel(page);
     const value = new URLSearchParams(place?.search).get(addressOf(page));
     if (value) setPlaceOn(page, value);

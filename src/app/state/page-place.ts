@@ -1,4 +1,7 @@
-/** A place within a page is the value of the page's query parameter, as in `?glossary=quorum`. */
+/**
+ * Reads and writes the location within a page, such as a glossary entry. The location is the value
+ * of the page's query parameter, as in `?glossary=quorum`.
+ */
 import type { App } from './app.ts';
 import { addressOf } from './destinations.ts';
 import type { PanelId } from './panels.ts';
@@ -6,14 +9,19 @@ import type { PanelId } from './panels.ts';
 export const placeOn = (page: PanelId): string =>
   new URLSearchParams(location.search).get(addressOf(page)) ?? '';
 
-/** Rewrites the current history entry, so that a reload and the browser's Back return to the place. */
+/**
+ * Sets the location within `page`. This rewrites the current history entry, so that a reload and
+ * the browser's Back return to that location.
+ */
 export function setPlaceOn(page: PanelId, place: string): void {
   const address = new URL(location.href);
   address.searchParams.set(addressOf(page), place);
   history.replaceState(history.state, '', address);
 }
 
-/** The page reads its place as it mounts. */
+/**
+ * Opens `page` at the location `place`. The page reads the location from the URL when it mounts.
+ */
 export function openPageAt({ actions }: App, page: PanelId, place: string): void {
   actions.openPanel(page);
   setPlaceOn(page, place);

@@ -28,13 +28,19 @@ export interface Notice {
     | 'return'
     | 'changelog';
   readonly fibre?: string;
-  /** A product's own offer to continue: its sentence, and what the button does. */
+  /**
+   * A custom offer from a feature outside the core: the text to show, and the callback for the
+   * button that accepts the offer.
+   */
   readonly offer?: { readonly text: string; readonly accept: () => void };
   /** The intervention that the notice describes, if any. */
   readonly intervention?: UntimedIntervention;
-  /** Why the user's protocol stopped the run. */
+  /** The error with which the user's protocol code stopped the run. */
   readonly problem?: ProtocolProblem;
-  /** The code in a link or file that is held back, and the function that opens it. */
+  /**
+   * Protocol code from a link or file that is waiting for the user's permission. `run` opens the
+   * link or file.
+   */
   readonly heldCode?: {
     readonly sources: readonly string[];
     readonly link: Pick<LinkContent, 'run' | 'challenge'>;
@@ -52,47 +58,75 @@ export interface ViolationMoment {
   readonly resumesPlayback: boolean;
 }
 
-/** A control of a page: its text, and how many before it have the same. */
+/**
+ * Identifies a control on a page by its label, and by the number of earlier controls with the same
+ * label.
+ */
 export type ControlKey = readonly [label: string, index: number];
 
-/** A page as the user left it. */
+/** The view state of a page when the user left it, which is restored when they return. */
 export interface PageView {
   readonly page: PanelId;
   readonly scrollTop: number;
   readonly expanded: readonly ControlKey[];
-  /** Null if the press was outside the page. */
+  /**
+   * The control that the user pressed to leave the page, or null if they pressed something outside
+   * the page.
+   */
   readonly pressed: ControlKey | null;
 }
 
-/** What was on screen when a visit began. */
+/**
+ * The screen from which the user opened a visit (a temporary view, such as a lesson or a system).
+ * Closing the visit returns to this screen.
+ */
 export interface Origin {
   readonly page: PanelId | null;
   readonly panel: PanelId | null;
+  /** The URL's query and the page's view state at that time. */
   readonly place?: { readonly search: string; readonly view: PageView | undefined } | undefined;
-  /** The address of another visit. Empty for the user's own run. */
+  /**
+   * The URL fragment of the run that was on screen, if that run was itself a visit. The fragment is
+   * empty for the user's own run.
+   */
   readonly fragment: string;
-  /** That visit's own origin. */
+  /** The origin of the visit in `fragment`. */
   readonly outer?: Origin | null;
 }
 
 export interface PageState {
-  /** Where closing the visit on screen leads. Null if the visit was opened by its address. */
+  /**
+   * The screen to return to when the current visit is closed, or null if the visit was opened
+   * directly by its URL.
+   */
   readonly origin: Origin | null;
   /** The topmost page, sheet or tab. */
   readonly panel: PanelId | null;
-  /** The page shown in place of the run, which waits meanwhile. It follows from `panel`. */
+  /**
+   * The full page that is shown instead of the run, or null. Playback is suspended while a page is
+   * open. The value is derived from `panel`.
+   */
   readonly page: PanelId | null;
   /** Data for the event log (`eventLog`) and the inspector (`inspection`). Each is null while its panel is closed. */
   readonly eventLog: Feed | null;
   readonly inspection: ServiceInspection | null;
-  /** The past moment that the map is showing to explain a violation. Null if none is being shown. */
+  /** The past moment that the map is showing to explain a violation, or null if there is none. */
   readonly violationMoment: ViolationMoment | null;
   readonly inspectedHost: string | null;
-  /** Ids of the operations to list in the open panel, such as those counted by the metric that the user tapped. */
+  /**
+   * The ids of the operations to list in the open panel, such as those counted by the metric that
+   * the user tapped.
+   */
   readonly listedOperationIds: readonly number[];
-  /** The figure whose requests the open panel lists, in place of `listedOperationIds`. */
+  /**
+   * Selects the metric whose requests the open panel lists. If set, it is used instead of
+   * `listedOperationIds`.
+   */
   readonly requestFilter: RequestFilter | null;
-  /** True if the figures cover the whole run, not the latest fault. */
+  /**
+   * True if the metrics cover the whole run, and false if they cover only the time window of the
+   * latest fault.
+   */
   readonly showWholeRun: boolean;
   readonly notice: Notice | null;
   /** A fatal error, such as the engine failing to start. */
@@ -101,10 +135,12 @@ export interface PageState {
 
 export interface PageActions {
   readonly openPanel: (panel: PageState['panel'], operations?: readonly number[]) => void;
-  /** Lists the requests that one figure counts, in the window on screen. */
+  /**
+   * Opens a panel that lists the requests counted by one metric, within the measured time window.
+   */
   readonly openRequests: (figure: RequestFilter) => void;
   readonly setShowWholeRun: (on: boolean) => void;
-  /** Call when a panel's code fails to download. Closes the panel and shows a notice. */
+  /** Closes the panel and shows a notice. Call when a panel's code fails to download. */
   readonly reportPanelLoadFailure: () => void;
   readonly inspect: (host: string) => void;
   readonly dismissNotice: () => void;

@@ -1,12 +1,22 @@
-/** What the state and the routes know of the pages and sheets. Features bring them: see `ui/kit/feature.ts`. */
+/**
+ * The registry of panels, with the properties that the store and the routing need. A panel is a
+ * full page, or a sheet that opens over the run. Features declare their panels: see
+ * `ui/kit/feature.ts`.
+ */
 
-/** Browsers store these ids in their history. */
+/** The id of a panel. Browsers store these ids in their history, so old ids must keep working. */
 export type PanelId = string;
 
 export interface PanelDescriptor {
-  /** The query parameter of a full page. A panel without one is a sheet. */
+  /**
+   * The URL query parameter that opens the panel as a full page. A panel without this field is a
+   * sheet.
+   */
   readonly address?: string;
-  /** Set if the panel opens above a page. Any other panel is about the run, and returns to it. */
+  /**
+   * Set if the panel can open on top of a page. Opening any other sheet closes the page and shows
+   * the run.
+   */
   readonly overPage?: true;
   /** Set if, in the side-by-side view, the panel describes only the run from which it was opened. */
   readonly ofOneRun?: true;
@@ -14,7 +24,7 @@ export interface PanelDescriptor {
   readonly modeless?: true;
   /** Further ids, which open the panel at one of its tabs. Switching between them adds no browser history entry. */
   readonly tabIds?: readonly PanelId[];
-  /** Released ids of the panels that this one replaced. */
+  /** The ids of panels from earlier releases that this panel replaced. */
   readonly formerIds?: readonly string[];
 }
 
@@ -35,19 +45,25 @@ export function registerPanels(all: readonly RegisteredPanel[]): void {
 
 export const panelIds = (): PanelId[] => [...panels.keys()];
 
-/** Ask before offering a way into another feature, which may have been removed. */
+/**
+ * Returns true if the panel exists. Check this before linking to another feature's panel, because
+ * that feature may have been removed.
+ */
 export const hasPanel = (id: PanelId): boolean => panels.has(id);
 
 export const descriptorOf = (id: PanelId | null): PanelDescriptor =>
   (id !== null && panels.get(id)) || {};
 
-/** The panel that a stored id opens today, or null if there is none. */
+/**
+ * Returns the panel that an id from the browser's history opens in this release, or null if there
+ * is none.
+ */
 export function successorOf(id: string): PanelId | null {
   if (hasPanel(id)) return id;
   return [...panels.values()].find(({ formerIds }) => formerIds?.includes(id))?.id ?? null;
 }
 
-/** The panel that has the tab `id`, or else `id` itself. */
+/** Returns the panel that contains the tab `id`. If `id` is not a tab, returns `id` itself. */
 export const panelOf = (id: PanelId): PanelId => panels.get(id)?.id ?? id;
 
 export const isOfOneRun = (id: PanelId | null): boolean => descriptorOf(id).ofOneRun === true;

@@ -4,7 +4,7 @@ import type { App } from './app.ts';
 export function perApp<T, Rest extends unknown[], Parts extends object = App>(
   create: (app: Parts, ...rest: Rest) => T,
 ) {
-  const known = new WeakMap<Parts, T>();
+  const values = new WeakMap<Parts, T>();
   return (app: Parts, ...rest: Rest): T =>
-    known.get(app) ?? known.set(app, create(app, ...rest)).get(app)!;
+    values.get(app) ?? values.set(app, create(app, ...rest)).get(app)!;
 }

@@ -15,6 +15,7 @@ export type Playground = 'mumbai' | 'india-five-cities' | 'india';
 
 export type TrafficLevel = 'off' | 'light' | 'heavy';
 
+/** A run, together with the Tunable mode settings that are remembered for it. */
 export interface Switched {
   readonly run: Run;
   /** Tunable mode's settings, put aside while another mode is active. */
@@ -26,12 +27,19 @@ export interface RunState {
   readonly scenario: Scenario;
   readonly mode: Mode;
   readonly summary: RunSummary;
-  /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
+  /**
+   * The metrics of this run replayed in another consistency mode, or null if no other mode is being
+   * simulated.
+   */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
-  /** The run that the control under the pointer or the focus would replay. It is prefetched if the device can afford it. */
+  /**
+   * The run that would result from pressing the hovered or focused control. This run is prefetched
+   * if the device can afford it.
+   */
   readonly expectedRun?: Run | undefined;
   /**
-   * Progress of a replay up to the playhead: the run's scenario and its metrics so far. Null if no replay is under way.
+   * The progress of a replay up to the playhead: the run's scenario and its metrics so far. The
+   * value is null if no replay is under way.
    */
   readonly replayProgress: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
   /** Tunable mode's settings, put aside while another mode is active. */
@@ -47,13 +55,16 @@ export interface RunActions {
   readonly cut: (fibres: readonly string[], where?: readonly number[]) => void;
   readonly heal: (fibres: readonly string[]) => void;
   readonly repairAll: () => void;
-  /** Applies any intervention at the playhead. One that would have no effect is rejected with a notice. */
+  /**
+   * Applies any intervention at the playhead. An intervention that would have no effect is rejected
+   * with a notice.
+   */
   readonly intervene: (intervention: UntimedIntervention) => void;
   /** Makes `client` write to the displayed key. Depending on the data type, it pays, adds or sets `amount`. */
   readonly pay: (client: string, amount: number) => void;
-  /** Sends the payments at the same instant and as one undo step. */
-  /** Pays, and pauses at each stop of the payment. */
+  /** Makes `client` pay `amount`, and pauses playback at each stage of the payment. */
   readonly payStepByStep: (client: string, amount: number) => void;
+  /** Sends the payments at the same instant and as one undo step. */
   readonly payTogether: (payments: readonly { client: string; amount: number }[]) => void;
   /** Makes `client` send a non-numeric write, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
@@ -64,7 +75,7 @@ export interface RunActions {
   readonly setMode: (mode: Mode) => void;
   /** Replays the same interventions with changed settings, in `mode` if given, up to the same playhead. */
   readonly changeSettings: (changes: readonly SettingChange[], mode?: Mode) => void;
-  /** Replays the run with Raft's standard settings, and without its takeovers. */
+  /** Replays the run with Raft's standard settings, and without any forced leader takeovers. */
   readonly restoreStandardCp: () => void;
   /** Shows these runs side by side, sharing the playhead and interventions. `[]` ends the comparison. */
   readonly compare: (systems: readonly Switched[]) => void;
@@ -73,15 +84,16 @@ export interface RunActions {
   readonly restart: () => void;
   readonly openScenario: (scenario: Run['scenario']) => void;
   /**
-   * Returns to the user's own run or, with `map`, starts a new one there, in the same consistency mode and with the
-   * same traffic level.
+   * Returns to the user's own run. If `map` is given, starts a new run on that map instead, with
+   * the same consistency mode and traffic level.
    */
   readonly openPlayground: (map?: Playground) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
   /**
-   * Adds a browser history entry, so that Back returns to the current screen. So does closing what opens next, unless
-   * that is only a `step` of the same visit.
+   * Adds a browser history entry, so that Back returns to the current screen. Also records the
+   * current screen as the one to return to when the next lesson, system or link is closed. Pass
+   * 'step' to skip that when only moving to the next step of a script.
    */
   readonly pushHistoryEntry: (kind?: 'step') => void;
   /** Sets the scenario's field at `path` to `value`, and replays the run from the start to the playhead. */

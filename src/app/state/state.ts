@@ -33,7 +33,10 @@ export interface State
 export interface Actions
   extends PreferenceActions, RunActions, TimeActions, GuidedActions, PageActions, DocumentActions {}
 
-/** The part of `App` that the player needs. `App` holds the player, so the player cannot import it. */
+/**
+ * The part of `App` that the player needs. `App` contains the player, so importing `App` in the
+ * player would create a cycle.
+ */
 export interface StoreAndActions {
   readonly store: StoreApi<State>;
   readonly actions: Actions;

@@ -19,7 +19,7 @@ export type TimelineRequest =
   /** Subscribes to the timeline's event counts. `columnEdges` holds the time boundaries of the buckets. */
   | { readonly kind: 'marks'; readonly columnEdges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
-  /** Asks once for `TimelineResults.played`. */
+  /** Requests `TimelineResults.played` once, without subscribing. */
   | { readonly kind: 'played' }
   /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `isSubscribed` is false. */
   | {
@@ -27,39 +27,47 @@ export type TimelineRequest =
       readonly readings: readonly string[];
       readonly isSubscribed: boolean;
     }
-  /** Moves the playhead to the next or previous event of the kind `by`. */
+  /** Moves the playhead to the next or previous event of the kind `stride`. */
   | { readonly kind: 'step'; readonly stride: Stride; readonly direction: 1 | -1 }
   /** Switches to a saved branch of the run. The playhead stays where it is if the branch was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
   /** Renames a branch, or the current branch if `branch` is null. An empty `name` restores the default name. */
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
   | { readonly kind: 'compare'; readonly branch: number | null }
-  /** Moves one intervention later by `by`, or earlier if negative. */
+  /** Moves one intervention later by `timeShift`, or earlier if `timeShift` is negative. */
   | { readonly kind: 'shift'; readonly intervention: Intervention; readonly timeShift: Micros }
-  /** Copies the intervention `intervention` from a saved alternative run into the current run, keeping its time. */
+  /** Copies `intervention` from a saved branch into the current run, keeping its time. */
   | { readonly kind: 'again'; readonly intervention: Intervention };
 
 export interface TimelineResults {
   readonly eventCounts: TimelineCounts | null;
-  /** The run's measures at the furthest moment played, with the scenario whose data on display they count. */
+  /**
+   * The run's metrics at the furthest time played. `scenario` identifies the displayed service and
+   * key that the metrics cover.
+   */
   readonly played?: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
-  /** The result of the last jump to a next or previous event. Cleared when the playhead moves again. */
+  /**
+   * The result of the last jump to a next or previous event. It is cleared when the playhead moves
+   * again.
+   */
   readonly lastStep: StepQueryResult | null;
-  /** Id of the saved alternative run that the current run is being compared with, or null. */
+  /** The id of the saved branch that the current run is being compared with, or null. */
   readonly comparedBranchId: number | null;
   readonly comparison: Comparison | null;
-  /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
+  /** The values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The time at which they were measured, which lags behind a moving playhead. */
+  /**
+   * The simulated time at which `readings` were measured. This time lags behind a moving playhead.
+   */
   readonly readingsAt?: Micros;
   /**
    * The items behind each subscribed metric, such as the operations that it counted. Each key is the JSON of `{
    * casesOf: metric }`.
    */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
-  /** The requests behind a figure, keyed by the JSON of `{ requestsOf: query }`. */
+  /** The requests that a metric counts, keyed by the JSON of `{ requestsOf: query }`. */
   readonly requests?: Readonly<Record<string, RequestList>>;
-  /** What the mechanism views draw, keyed by the JSON of a `MechanismQuery`. */
+  /** The data for the views of a protocol's internals, keyed by the JSON of a `MechanismQuery`. */
   readonly mechanisms?: Readonly<Record<string, MechanismSnapshot>>;
 }
 
@@ -67,7 +75,10 @@ export interface Speed {
   readonly auto: boolean;
   /** Simulated seconds per real second. While the speed is changing gradually, this is the target. */
   readonly multiplier: number;
-  /** Why this speed was chosen. Selects the label of the speed button. */
+  /**
+   * Why this speed was chosen, which selects the label of the speed button. `hand` means a request
+   * of the user's, `aftermath` a recent cut, repair or mode change, and `calm` normal speed.
+   */
   readonly reason: 'hand' | 'election' | 'aftermath' | 'wait' | 'calm' | 'chosen';
 }
 
@@ -78,22 +89,31 @@ export interface TimeState {
   /** True during the rewind animation of a mode change. */
   readonly rewinding: boolean;
   /**
-   * Non-null while a seek is in progress. 'blank': no run is on screen yet. 'slow': the seek is taking a long time.
-   * 'bound': the seek is slow and cannot be cancelled, because it follows an undo.
+   * The kind of progress indicator to show for a seek, or null for none.
+   * - `blank`: no run is on screen yet.
+   * - `slow`: the seek is taking a long time.
+   * - `bound`: the seek is slow and cannot be cancelled, because it follows a change such as an
+   *   undo.
    */
   readonly seekStatus: 'blank' | 'slow' | 'bound' | null;
-  /** True from the start of a seek until its moment is on screen, however short that is. */
+  /** True from the start of any seek, however short, until the target time is on screen. */
   readonly isSeeking: boolean;
   /** How far the pending seek has been simulated. */
   readonly simulatedUntil: Micros;
   /** The furthest simulated time played so far. An intervention at an earlier time starts a new branch. */
   readonly playedUntil: Micros;
   readonly branches: readonly Branch[];
-  /** Results of timeline queries (stepping, event counts, branch comparison). Null before any query. */
+  /**
+   * The results of timeline queries (stepping, event counts, branch comparison), or null before the
+   * first query.
+   */
   readonly timelineResults: TimelineResults | null;
   /** Where the playhead was before the user moved it back, or null if they have not. */
   readonly playheadBeforeRewind: Micros | null;
-  /** When the payment that the user steps through was sent. Playback pauses at each of its stops. */
+  /**
+   * The time at which the payment that the user is stepping through was sent, or null if there is
+   * no such payment. Playback pauses at each stage of that payment.
+   */
   readonly steppedPaymentAt: Micros | null;
 }
 

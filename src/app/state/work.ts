@@ -1,4 +1,7 @@
-/** What the user has made, kept on the device. */
+/**
+ * The types of My work, the library of runs, topologies and other documents that the user has made.
+ * The library is stored on the device.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 
 export const WORK_KINDS = [
@@ -18,56 +21,80 @@ export type WorkKind = (typeof WORK_KINDS)[number];
 
 export interface WorkContent {
   readonly kind: WorkKind;
-  /** Taken from the content, and shown until the user gives a name. May be empty. */
+  /**
+   * A title derived from the content, which may be empty. The title is shown until the user gives
+   * the item a name.
+   */
   readonly title: string;
   readonly text: string;
-  /** For a run: its id, its address and its playhead. For a board: what it remembers besides its steps. */
+  /**
+   * Extra state that is saved beside `text`. For a run, this is its id, URL fragment and playhead.
+   * For a whiteboard run, it is the whiteboard's state apart from the steps.
+   */
   readonly place?: object;
 }
 
 export interface WorkItem extends WorkContent {
   readonly id: string;
   readonly name: string;
-  /** In ms since 1970. */
+  /** When the item was last saved, in milliseconds since the Unix epoch. */
   readonly savedAt: number;
-  /** Set if it was split off because another tab had changed the original. */
+  /** True if the item was created as a copy, because another tab had changed the original. */
   readonly isCopy: boolean;
 }
 
-/** A form's connection to one item. */
+/** A handle through which an editor saves its content to one item. */
 export interface WorkDocument {
-  /** Null until the first save. */
+  /** Returns the item's id, or null if no item has been saved yet. */
   readonly id: () => string | null;
   readonly save: (content: WorkContent) => void;
 }
 
-/** What the user must hear of: a copy that a conflict between two tabs made, damage, or what went at a limit. */
+/**
+ * An event that must be reported to the user: a conflict between two tabs created a copy, an item
+ * is damaged, or the oldest run or branch was dropped at a limit.
+ */
 export interface WorkAlert {
   readonly kind: 'conflict' | 'damaged' | 'oldestRun' | 'oldestBranch';
   readonly item: WorkItem;
 }
 
 export interface WorkStatus {
-  /** Items that the storage refused. They last only as long as this tab. */
+  /** The items that could not be written to storage. They are lost when this tab closes. */
   readonly unsavedItems: readonly WorkItem[];
-  /** Each stays until the user has answered it. */
+  /** The alerts to show. Each alert stays in the list until the user responds to it. */
   readonly alerts: readonly WorkAlert[];
-  /** True once this tab has saved anything but a run, which is saved unasked. */
+  /**
+   * True once this tab has saved an item other than a run. Runs do not count, because they are
+   * saved automatically.
+   */
   readonly hasSavedDocument: boolean;
   /** The text of the item that is the user's own run in this tab. */
   readonly ownRunText?: string | undefined;
 }
 
 export interface WorkLibrary {
-  /** Also notifies its listeners of every change that this tab makes to the list. */
+  /**
+   * A store with the library's status. It also notifies its subscribers whenever this tab changes
+   * the list of items.
+   */
   readonly status: StoreApi<WorkStatus>;
-  /** Newest first. An entry that cannot be read is listed as damaged, with all of it as its text. */
+  /**
+   * Returns all items, newest first. An entry that cannot be parsed is listed as a `damaged` item,
+   * whose text is the raw stored value.
+   */
   readonly list: () => readonly WorkItem[];
-  /** Without an item, the first save creates one. */
+  /**
+   * Returns a handle for saving to `item`. If `item` is omitted, the first save creates a new item.
+   */
   readonly open: (item?: WorkItem) => WorkDocument;
-  /** Returns the existing item if one has the same content. */
+  /**
+   * Adds an item and returns it. If an item with the same text already exists, returns that item
+   * instead.
+   */
   readonly add: (content: WorkContent) => WorkItem;
   readonly rename: (id: string, name: string) => void;
   readonly remove: (id: string) => void;
+  /** Writes `item` under its own id, replacing any item with that id. */
   readonly restore: (item: WorkItem) => void;
 }

@@ -5,18 +5,25 @@ export interface Connection<Question> {
   readonly close: () => void;
 }
 
-/** Starts a worker. `hear` receives its messages; `died` is called on a crash, but not on `close`. */
+/**
+ * A function that starts a worker. `onMessage` receives the worker's messages. `died` is called if the
+ * worker crashes, but not after `close`.
+ */
 export type OpenConnection<Question, Answer> = (
-  hear: (message: Answer) => void,
+  onMessage: (message: Answer) => void,
   died: (detail: string) => void,
 ) => Connection<Question>;
 
+/**
+ * Attaches the callbacks to a running worker, and returns the functions that send it a message and
+ * terminate it.
+ */
 export function connect<Question>(
   worker: Worker,
-  hear: (message: never) => void,
+  onMessage: (message: never) => void,
   died: (detail: string) => void,
 ): Connection<Question> {
-  worker.addEventListener('message', (event) => hear(event.data as never));
+  worker.addEventListener('message', (event) => onMessage(event.data as never));
   worker.addEventListener('error', (event) => died(event.message));
   return {
     ask: (question, transfer = []) => worker.postMessage(question, transfer),

@@ -1,4 +1,8 @@
-/** Defers work through a `MessageChannel`, so that it runs after pending messages and is never throttled. */
+/**
+ * Returns a function that schedules `work` as a new task, replacing any work that is still
+ * scheduled. It uses a `MessageChannel`, so the work runs after pending messages and, unlike a
+ * timer, is never throttled.
+ */
 export function createLater(): (work: () => void) => void {
   const { port1, port2 } = new MessageChannel();
   let pending: (() => void) | null = null;

@@ -1,6 +1,7 @@
 /**
- * Detects a killed worker, for which browsers fire no event: the worker holds a Web Lock for life, and the page waits
- * for that lock. Without Web Locks, only a timeout detects it.
+ * Detects that a worker was killed, for which browsers fire no event. The worker holds a Web Lock
+ * for its whole life, and the page requests the same lock. The page gets the lock only when the
+ * worker has died. Without Web Locks, only a timeout detects a dead worker.
  */
 
 /** A worker posts this message once it holds its Web Lock. The page's other listeners never receive it. */
@@ -28,7 +29,10 @@ export function closeWorker(worker: Worker): void {
   worker.terminate();
 }
 
-/** Called in the page: dispatches an `error` event on the worker when it dies. */
+/**
+ * Dispatches an `error` event on `worker` when the worker dies. Call in the page, with the name of
+ * the worker's lock.
+ */
 export function watchLifeline(worker: Worker, name: string): void {
   // Ignore events from a worker that was closed on purpose, or its exit would look like a crash.
   const suppressIfClosed = (event: Event): void => {
@@ -39,9 +43,9 @@ export function watchLifeline(worker: Worker, name: string): void {
   worker.addEventListener('message', (event) => {
     if (event.data !== HELD) return;
     event.stopImmediatePropagation();
-    const gone = navigator.locks.request(name, () => {
+    const released = navigator.locks.request(name, () => {
       worker.dispatchEvent(new ErrorEvent('error', { message: 'the worker is gone' }));
     });
-    gone.catch(() => undefined);
+    released.catch(() => undefined);
   });
 }

@@ -1,39 +1,64 @@
 /**
- * The service worker. It keeps the files that the page wishes for, and serves them. A new build takes what is unchanged
- * from the older caches, and activates on request, or once all tabs are closed.
+ * The service worker, which caches the app's files and serves them offline.
+ *
+ * Each build has its own cache. Nothing is downloaded in advance until the page sends an
+ * `OfflineWish`, a request that names a language and says whether to cache the whole app or only
+ * the playground. Files are checked against the digests that the build injects, so that a cache
+ * does not mix two builds. The app's HTML page is cached only after its scripts, so that a cached
+ * page can always start.
+ *
+ * A new build repeats the latest request, and copies unchanged files from the older caches. It
+ * activates when the page asks for that, or once all tabs are closed.
  */
 import type { OfflineFile, OfflineProgress, OfflineWish } from '../shared/offline.ts';
 
 declare const self: ServiceWorkerGlobalScope;
-/** Injected by the build: the page's files, a version that changes with any of them, its import map and the workers' CSP. */
+/**
+ * The build injects these four constants: the app's files, a version that changes whenever any file
+ * changes, the page's import map, and the workers' Content Security Policy.
+ */
 declare const PAGE_FILES: readonly OfflineFile[];
 declare const PAGE_VERSION: string;
 declare const IMPORT_MAP: string;
 declare const WORKER_POLICY: string;
 
 const files = PAGE_FILES;
-/** Cache names include the scope, because one origin may host several deployments. */
-const ours = `cap-local ${self.registration.scope} `;
-const name = ours + PAGE_VERSION;
-/** The cache entry that holds the latest wish, for the next build. */
-const WISH = './offline-wish';
-/** More would leave a slow line no room for what the page itself asks for. */
-const PARALLEL = 3;
+/**
+ * The prefix of this app's cache names. It includes the scope, because one origin may host several
+ * deployments.
+ */
+const cachePrefix = `cap-local ${self.registration.scope} `;
+const currentCache = cachePrefix + PAGE_VERSION;
+/**
+ * The cache entry that stores the page's latest caching request, so that the next build can repeat
+ * the request.
+ */
+const WISH_URL = './offline-wish';
+/**
+ * The number of files to download at once. More downloads would use up a slow connection, and delay
+ * the page's own requests.
+ */
+const PARALLEL_DOWNLOADS = 3;
 // Ignore Vary, or module scripts would miss the cache: they send an Origin header that responses vary by.
 const MATCH = { ignoreVary: true, ignoreSearch: true };
 
 const olderCaches = async (): Promise<string[]> =>
-  (await caches.keys()).filter((other) => other.startsWith(ours) && other !== name);
+  (await caches.keys()).filter((other) => other.startsWith(cachePrefix) && other !== currentCache);
 
+/** Returns true if `response` holds this build's version of the file. */
 async function isCurrent({ digest }: OfflineFile, response: Response): Promise<boolean> {
-  // Some hosts answer a request for a missing file with the front page.
+  // For a file without a digest, only reject an HTML response. Some web hosts answer a request for
+  // a missing file with the front page.
   if (digest === null) return response.ok && !/html/.test(response.headers.get('Content-Type')!);
   const hash = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
   const hex = [...new Uint8Array(hash)].map((byte) => byte.toString(16).padStart(2, '0'));
   return hex.join('').startsWith(digest);
 }
 
-/** A host may rewrite a page, so that its digest never fits. The app's page must still name this build's scripts. */
+/**
+ * Checks a fresh download less strictly than `isCurrent`, because a web host may rewrite a page so
+ * that its digest never matches. The app's page must still contain this build's import map.
+ */
 async function isUsable(file: OfflineFile, response: Response): Promise<boolean> {
   if (file.digest === null) return isCurrent(file, response);
   return response.ok && (file.url !== './' || (await response.clone().text()).includes(IMPORT_MAP));
@@ -43,29 +68,29 @@ async function obtain(file: OfflineFile): Promise<Response> {
   if (file.html) return new Response(file.html, { headers: { 'Content-Type': 'text/html' } });
   const older = await caches.match(file.url, MATCH);
   if (older && (await isCurrent(file, older))) return older;
-  // The page has just fetched many of these, and the browser's cache has them.
-  const known = await fetch(file.url, { cache: 'force-cache' });
-  if (await isCurrent(file, known)) return known;
+  // Try the browser's HTTP cache next, since the page has just fetched many of these files.
+  const httpCached = await fetch(file.url, { cache: 'force-cache' });
+  if (await isCurrent(file, httpCached)) return httpCached;
   const fresh = await fetch(file.url, { cache: 'reload' });
   if (await isUsable(file, fresh)) return fresh;
   throw new Error(`${file.url} is missing, or of another build`);
 }
 
 const wishIn = async (cacheName: string): Promise<OfflineWish | undefined> =>
-  (await caches.match(WISH, { cacheName }))?.json();
+  (await caches.match(WISH_URL, { cacheName }))?.json();
 
 async function save(wish: OfflineWish, report?: (progress: OfflineProgress) => void) {
-  const cache = await caches.open(name);
-  const isWhole = wish.isWhole || (await wishIn(name))?.isWhole === true;
-  await cache.put(WISH, new Response(JSON.stringify({ ...wish, isWhole })));
+  const cache = await caches.open(currentCache);
+  const isWhole = wish.isWhole || (await wishIn(currentCache))?.isWhole === true;
+  await cache.put(WISH_URL, new Response(JSON.stringify({ ...wish, isWhole })));
   const cached = new Set((await cache.keys()).map(({ url }) => url));
   const whole = files.filter(
     ({ part, language }) =>
       part !== 'seen' && (language === null || (wish.language ?? language) === language),
   );
   const missing = new Set(whole.filter(({ url }) => !cached.has(new URL(url, location.href).href)));
-  const sum = (some: Iterable<OfflineFile>) => [...some].reduce((all, one) => all + one.bytes, 0);
-  const tell = (state: OfflineProgress['state']) =>
+  const sum = (subset: Iterable<OfflineFile>) => [...subset].reduce((total, file) => total + file.bytes, 0);
+  const reportState = (state: OfflineProgress['state']) =>
     report?.({ state, savedBytes: sum(whole) - sum(missing), wholeBytes: sum(whole) });
   const saveAll = async (wanted: (file: OfflineFile) => boolean) => {
     const queue = [...missing].filter(wanted);
@@ -73,24 +98,29 @@ async function save(wish: OfflineWish, report?: (progress: OfflineProgress) => v
       for (let file = queue.shift(); file; file = queue.shift()) {
         await cache.put(file.url, await obtain(file));
         missing.delete(file);
-        tell('saving');
+        reportState('saving');
       }
     };
-    await Promise.all(Array.from({ length: PARALLEL }, work));
+    await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, work));
   };
   try {
-    // The page comes after its scripts, so that an interrupted download never leaves a page that cannot start.
+    // Cache the page after its scripts, so that an interrupted download never leaves a page that
+    // cannot start.
     await saveAll(({ part, url }) => part === 'playground' && url !== './');
     await saveAll(({ url }) => url === './');
     await saveAll(() => isWhole);
-    tell('saved');
+    reportState('saved');
   } catch (error) {
-    tell('failed');
+    reportState('failed');
     throw error;
   }
 }
 
-/** A first visit fetches nothing until the page wishes. Caches from before wishes had everything. */
+/**
+ * Fills this build's cache according to the previous build's latest request. On a first visit,
+ * downloads nothing until the page asks. An older cache without a stored request dates from a
+ * release that cached everything, so everything is cached again.
+ */
 async function install(): Promise<void> {
   const older = await olderCaches();
   if (older.length === 0) return;
@@ -98,10 +128,13 @@ async function install(): Promise<void> {
   await save(wishes.findLast(Boolean) ?? { language: null, isWhole: true });
 }
 
-/** The browser may delay the activation. With this page in its cache, the older worker serves this build meanwhile. */
+/**
+ * Activates this build. The browser may delay the activation, so this first copies the new page
+ * into the older caches. The older service worker then serves the new build in the meantime.
+ */
 async function takeOver(): Promise<void> {
   try {
-    const page = await caches.match('./', { ...MATCH, cacheName: name });
+    const page = await caches.match('./', { ...MATCH, cacheName: currentCache });
     for (const older of await olderCaches())
       if (page) await (await caches.open(older)).put('./', page.clone());
   } finally {
@@ -110,9 +143,10 @@ async function takeOver(): Promise<void> {
 }
 
 async function deleteOldCaches(): Promise<void> {
-  // Tabs other than the one that reloads still run an older build, whose files the server may no longer have.
+  // Keep the older caches while other tabs are open. Those tabs still run an older build, whose
+  // files the server may no longer have.
   const tabs = await self.clients.matchAll({ type: 'window' });
-  if (tabs.length <= 1) await Promise.all((await olderCaches()).map((one) => caches.delete(one)));
+  if (tabs.length <= 1) await Promise.all((await olderCaches()).map((older) => caches.delete(older)));
   await self.clients.claim();
 }
 
@@ -122,16 +156,17 @@ const folderOfIndex = (url: string): string =>
 
 async function fromCache(request: Request): Promise<Response | undefined> {
   const wanted = request.mode === 'navigate' ? folderOfIndex(request.url) : request;
-  const own = await caches.match(wanted, { ...MATCH, cacheName: name });
-  // Assets have their hash in their name, so one from an older cache is never stale.
+  const own = await caches.match(wanted, { ...MATCH, cacheName: currentCache });
+  // Look for an asset in the older caches too. An asset's name contains its hash, so an older copy
+  // is never stale.
   return own ?? (request.url.includes('/assets/') ? caches.match(request, MATCH) : undefined);
 }
 
 async function keepIfOurs(request: Request, response: Response): Promise<void> {
   const file = files.find(({ url }) => new URL(url, location.href).href === request.url);
-  // The app's page is kept only after its scripts.
+  // Do not cache the app's page here, because it must be cached only after its scripts.
   if (file && file.url !== './' && (await isCurrent(file, response)))
-    await (await caches.open(name)).put(file.url, response);
+    await (await caches.open(currentCache)).put(file.url, response);
 }
 
 /** Adds the CSP header to a worker script. A worker gets its CSP only from this header, which few web hosts send. */
@@ -150,11 +185,15 @@ async function answer(event: FetchEvent): Promise<Response> {
     return request.destination === 'worker' && response.ok ? withPolicy(response) : response;
   }
   if (request.destination === 'worker') return withPolicy(file);
-  // Some hosts redirect `page.html` to `page`, and a navigation rejects a response that was redirected.
+  // Copy a redirected response, because a navigation rejects such a response. Some web hosts
+  // redirect `page.html` to `page`.
   return file.redirected ? new Response(file.body, file) : file;
 }
 
-/** Wishes take turns, so that no file is fetched twice. */
+/**
+ * The promise of the latest caching request. Requests run one after another, so that no file is
+ * fetched twice.
+ */
 let saving = Promise.resolve();
 
 self.addEventListener('install', (event) => event.waitUntil(install()));

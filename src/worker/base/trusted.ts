@@ -9,7 +9,7 @@ interface Policy {
   createScriptURL(url: string): string;
 }
 
-/** What a worker does. It is the first word of the worker's name. */
+/** The job that a worker does. The role is passed to the worker as the first word of its name. */
 export type WorkerRole = 'run' | 'check' | 'tasks';
 
 let policy: Policy | null = null;

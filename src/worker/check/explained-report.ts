@@ -20,18 +20,21 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
   readonly resultByModel: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
 }
 
-/** Checks a run against each consistency model. Omits the values read and written: the main thread has them. */
+/**
+ * Checks a run against each consistency model. The explanations omit the values that were read and
+ * written, because the main thread already has them.
+ */
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
   scenario: Scenario,
   convergence: ReplicaConvergence,
 ): ExplainedModelReport {
   // The consistency models apply only to registers, so skip operations on other data types.
-  const positions = [...all.keys()].filter((at) => {
-    const { service, op } = all[at]!;
+  const positions = [...all.keys()].filter((index) => {
+    const { service, op } = all[index]!;
     return isRegisterAt(scenario.services[service]!, op.key);
   });
-  const history = positions.length === all.length ? all : positions.map((at) => all[at]!);
+  const history = positions.length === all.length ? all : positions.map((index) => all[index]!);
   const operations = history.map(
     ({ process, op, invokedIndex, finishedIndex }, at): RecordedOperation => ({
       index: positions[at]!,
@@ -50,16 +53,20 @@ export function explainedReportOfRun(
     explainCausal(proof, operations),
   );
   if (history === all) return report;
-  const rungs = Object.entries(report.resultByModel).map(([model, result]) => [
+  const results = Object.entries(report.resultByModel).map(([model, result]) => [
     model,
-    { ...result, operations: result.operations.map((at) => positions[at]!) },
+    { ...result, operations: result.operations.map((index) => positions[index]!) },
   ]);
   return {
     ...report,
-    resultByModel: Object.fromEntries(rungs) as ExplainedModelReport['resultByModel'],
+    resultByModel: Object.fromEntries(results) as ExplainedModelReport['resultByModel'],
   };
 }
 
+/**
+ * Returns the report with each model's proof replaced by the explanation that `explain` builds from
+ * it.
+ */
 export function withExplanations(
   { rungs, ...rest }: ModelReport,
   explain: (proof: ModelProof) => Explanation,

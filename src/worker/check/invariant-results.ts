@@ -11,9 +11,12 @@ export interface InvariantReport {
   readonly verdict: Verdict;
   readonly checkedCount: number;
   readonly firstViolation: Pick<First, 'kind' | 'of' | 'found' | 'expected'> | null;
-  /** History indices of the operations that show the first violation. */
+  /** The history indices of the operations that show the first violation. */
   readonly operationIds: readonly number[];
-  /** Full records of `operationIds`, for an imported history. Empty for a simulated run. */
+  /**
+   * The full records of the operations in `operationIds`, for an imported history. The list is
+   * empty for a simulated run.
+   */
   readonly details: readonly ExplainedRecordOperation[];
 }
 

@@ -11,14 +11,14 @@ export type { Explanation, WrittenFormat };
 export type RunQuestion =
   /** Updates the worker's copy of the current run's operations, which later requests use. */
   | { readonly kind: 'operations'; readonly delta: ListDelta<OperationRecord> }
-  /** Request to export the current run's client history as a file. */
+  /** Exports the current run's client history as a file. */
   | {
       readonly kind: 'write';
       readonly scenario: Scenario;
       readonly run: Run;
       readonly format: WrittenFormat;
     }
-  /** Request to check the current run against every consistency model. */
+  /** Checks the current run against every consistency model. */
   | {
       readonly kind: 'check-models';
       readonly convergence: ReplicaConvergence;
@@ -26,7 +26,10 @@ export type RunQuestion =
     };
 
 export interface HistoryReport {
-  /** Results per consistency model. Null unless the history is of registers, the only data type they apply to. */
+  /**
+   * The result for each consistency model. The value is null unless the history is of registers,
+   * the only data type that the models apply to.
+   */
   readonly modelReport: ExplainedModelReport | null;
   readonly invariants: readonly InvariantReport[];
 }

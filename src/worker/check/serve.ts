@@ -5,6 +5,10 @@ import { applyListDelta } from '../shared/summary-delta.ts';
 import { explainedReportOfRun } from './explained-report.ts';
 import { invariantsOfRun } from './invariant-results.ts';
 
+/**
+ * Returns a handler for the checker worker's requests about the current run. The handler keeps a
+ * copy of the run's history between requests.
+ */
 export function serveRunChecks(ports: {
   readonly post: (answer: RunAnswer) => void;
 }): (message: RunQuestion) => void {

@@ -1,4 +1,14 @@
-/** Main-thread client of the engine worker. It requests frames one by one, and restarts a dead or silent worker. */
+/**
+ * The main thread's client of the worker that simulates a run.
+ *
+ * The client has at most one frame request outstanding. Every load gets a new run id, and replies
+ * with another id are ignored, so a late reply about a replaced run does no harm. While a new run
+ * loads, the previous run stays in the worker, so that cancelling the load is instant.
+ *
+ * The worker may die or hang at any time. The client keeps the run's checkpoint, its subscriptions
+ * and its unanswered queries, and sends them all to a new worker. Because the simulation is
+ * deterministic, the new worker reaches the same state.
+ */
 import { protocolSourcesIn } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario, OpenTaskWorker } from '../../engine/internal.ts';
 import type { Branch } from '../shared/summary-types.ts';
@@ -21,27 +31,39 @@ import type {
 import { SummaryReceiver } from '../shared/summary-delta.ts';
 import { Watchdog } from './watchdog.ts';
 
-const FREE: SimulationCost = { replayMs: 0, operationCount: 0, simulatedUntil: 0 };
+const NO_COST: SimulationCost = { replayMs: 0, operationCount: 0, simulatedUntil: 0 };
 
 interface LoadedRun {
-  /** Unique per load, so that replies about a replaced run are ignored. */
+  /** An id that is unique to this load, so that replies about a replaced run can be ignored. */
   readonly runId: number;
   checkpoint: RunCheckpoint;
   /** True once a complete frame of this run has been shown. */
   hasBeenShown: boolean;
-  /** The scenario object as first received, reused in later checkpoints so that React does not re-render. */
+  /**
+   * The scenario object as it was first received. Later loads of the same run reuse the object, so
+   * that React does not re-render.
+   */
   scenario: Scenario | undefined;
 }
 
 export class EngineClient {
   private readonly openChannel: OpenChannel;
-  /** Receives the run's events. Replaced when a prefetched run becomes the displayed one. */
+  /**
+   * Receives the run's events. The listener is replaced when a prefetched run becomes the displayed
+   * run.
+   */
   listener: EngineListener;
   private currentRun: LoadedRun | null = null;
-  /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
+  /**
+   * The run that is still on screen while `currentRun` loads. It stays paused in the worker, so it
+   * can resume at once.
+   */
   private previousRun: LoadedRun | null = null;
   private channel: WorkerChannel | null = null;
-  /** Messages to the worker that are deferred until the next animation frame. Null when not deferring. */
+  /**
+   * Messages to the worker that are deferred until the next animation frame. The value is null
+   * while messages are sent at once.
+   */
   private unsentMessages: Parameters<WorkerChannel['post']>[] | null = null;
   private lastRunId = 0;
   private lastRequestId = 0;
@@ -57,19 +79,27 @@ export class EngineClient {
   /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
   private readonly summaryReceiver = new SummaryReceiver();
   private eventLog = new FeedReceiver();
-  /** Unanswered queries about the current run, resent if the worker is replaced. */
+  /**
+   * The unanswered queries about the current run. They are sent again if the worker is replaced.
+   */
   private readonly pendingQueries = new Map<RunQuery['kind'], RunQuery>();
   private readonly replays = new Map<number, Parameters<OpenTaskWorker>>();
   private lastReplayId = 0;
-  /** Which panels are open. Resent for every new worker and run. */
+  /** Which panels are open. This is sent again for every new worker and run. */
   subscriptions = { eventLog: false, inspector: false };
-  /** The service and key that the user chose to view, or null. Resent for every new worker and run. */
+  /**
+   * The service and key that the user chose to view, or null. This is sent again for every new
+   * worker and run.
+   */
   focus: Scenario['shown'] | null = null;
 
-  /** Sent with each request for a frame. */
+  /**
+   * The factor by which the worker should send summaries less often than usual. It is sent with
+   * each frame request.
+   */
   slowdown = 1;
 
-  simulationCost = FREE;
+  simulationCost = NO_COST;
   /** True if the worker has abandoned the current run after an error. */
   hasFailed = false;
 
@@ -105,14 +135,14 @@ export class EngineClient {
     return this.isFramePending || this.loading;
   }
 
-  /** True while a live worker owes a reply. */
+  /** True while the worker is running and has a request to answer. */
   get isWaiting(): boolean {
     return this.channel !== null && (this.isAwaitingFrame || this.intervening);
   }
 
   load(checkpoint: RunCheckpoint): void {
     this.pendingQueries.clear();
-    this.simulationCost = FREE;
+    this.simulationCost = NO_COST;
     if (!this.channel) {
       this.watchdog.recovered();
       this.connect();
@@ -157,12 +187,13 @@ export class EngineClient {
   }
 
   /**
-   * Requests the frame at `time`; returns false if another request is pending. If the simulation is behind, the worker
-   * sends its latest frame instead, except for a seek (`sought`).
+   * Requests the frame at `time`. Returns false if another request is pending. If the simulation
+   * has not reached `time`, the worker sends its latest frame instead, unless the request is a seek
+   * (`isSeek`).
    */
-  requestFrame(time: Micros, sought: boolean): boolean {
+  requestFrame(time: Micros, isSeek: boolean): boolean {
     if (this.isAwaitingFrame || this.intervening || !this.channel) return false;
-    this.postFrameRequest(time, sought);
+    this.postFrameRequest(time, isSeek);
     return true;
   }
 
@@ -213,15 +244,18 @@ export class EngineClient {
     this.post({ type: 'query', runId: this.runId, query });
   }
 
-  /** Lends the worker to tasks of replays. Closing ends only those. */
+  /**
+   * Opens a channel for running replay tasks in this run's worker. Closing the channel ends those
+   * tasks, but not the worker.
+   */
   readonly openReplays: OpenTaskWorker = (...listeners) => {
-    const to = { type: 'replay', runId: this.runId, replayId: ++this.lastReplayId } as const;
+    const envelope = { type: 'replay', runId: this.runId, replayId: ++this.lastReplayId } as const;
     if (!this.channel) throw new Error('the run has no worker');
-    this.replays.set(to.replayId, listeners);
+    this.replays.set(envelope.replayId, listeners);
     return {
-      send: (request) => this.post({ ...to, request }),
+      send: (request) => this.post({ ...envelope, request }),
       close: () => {
-        if (this.replays.delete(to.replayId)) this.post({ ...to, request: null });
+        if (this.replays.delete(envelope.replayId)) this.post({ ...envelope, request: null });
       },
     };
   };
@@ -241,7 +275,10 @@ export class EngineClient {
     if (before.inspector !== watching.inspector) this.subscribeInspector(watching.inspector);
   }
 
-  /** Call on every animation frame. Sends deferred messages, and replaces the worker if a reply is long overdue. */
+  /**
+   * Sends deferred messages, and replaces the worker if a reply is long overdue. Call on every
+   * animation frame.
+   */
   tick(elapsedMs: number): void {
     const { unsentMessages } = this;
     this.unsentMessages = null;
@@ -332,7 +369,7 @@ export class EngineClient {
       return;
     }
     this.connect();
-    this.simulationCost = FREE;
+    this.simulationCost = NO_COST;
     this.previousRun = null;
     if (!this.currentRun) return;
     this.frameTimeAtCrash = this.currentRun.checkpoint.playhead;
@@ -391,7 +428,8 @@ export class EngineClient {
     this.isFramePending = false;
     const frame = decodeFrame(message.packedFrame);
     this.simulationCost = message.cost;
-    // A new worker has recovered once it is `AHEAD` past where the last one died, or past the playhead after a rewind.
+    // Count a new worker as recovered once it has simulated `AHEAD` past the time at which the
+    // previous worker died. After a rewind, measure from the playhead instead.
     const hasCaughtUp =
       message.lookahead.until >= Math.min(this.frameTimeAtCrash, frame.time) + AHEAD;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();

@@ -11,6 +11,10 @@ import type { Feed, ServiceInspection, RunSummary } from '../shared/summary-type
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;
+  /**
+   * Called with each frame. `settled` is true if the summary and the open panels' data are also up
+   * to date at that frame.
+   */
   readonly onFrame: (frame: Frame, lookahead: Lookahead, settled: boolean) => void;
   readonly onSummary: (summary: RunSummary) => void;
   readonly onEventLog: (feed: Feed) => void;

@@ -1,8 +1,14 @@
-/** Lets several clients use one engine worker, which already keeps its runs apart by their ids. */
+/**
+ * Lets several clients share one engine worker. The worker already distinguishes runs by id, so
+ * this only has to keep the clients' run ids distinct.
+ */
 import type { FromWorker, RunId } from '../shared/messages.ts';
 import type { OpenChannel, WorkerChannel } from './channel.ts';
 
-/** Each client counts its runs from 1, so it gets a range of this many ids. */
+/**
+ * The size of each client's range of run ids. Every client numbers its runs from 1, so each
+ * client's ids are shifted into a separate range.
+ */
 const IDS_PER_CLIENT = 2 ** 24;
 
 interface Client {
@@ -10,7 +16,10 @@ interface Client {
   readonly died: () => void;
 }
 
-/** The worker starts with the first client and ends with the last. If it dies, every client is told. */
+/**
+ * Wraps `open` so that all channels use one worker. The worker starts when the first channel opens,
+ * and ends when the last closes. If the worker dies, every client's `died` is called.
+ */
 export function sharedChannel(open: OpenChannel): OpenChannel {
   const clients = new Map<number, Client>();
   let worker: WorkerChannel | null = null;
@@ -18,7 +27,8 @@ export function sharedChannel(open: OpenChannel): OpenChannel {
 
   const route = (message: FromWorker): void => {
     const runId = message.runId % IDS_PER_CLIENT;
-    // A download holds up every client's messages, and the others would take the silence for a hang.
+    // Send `fetching` to every client. A download delays the replies to all of them, and the other
+    // clients would mistake the delay for a hang.
     if (message.type === 'fetching')
       for (const { onMessage } of clients.values()) onMessage({ ...message, runId });
     else clients.get(message.runId - runId)?.onMessage({ ...message, runId });

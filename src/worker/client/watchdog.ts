@@ -1,12 +1,14 @@
+/** How long a worker may take to reply before it counts as hung. */
 const SILENCE_MS = 2000;
 /** Extra timeout per operation in the history, because sending a long history takes seconds on a slow device. */
 const PER_OPERATION_MS = 0.1;
 /**
- * Timeout while the worker is loading code: before its first message, or during a fetch. It also holds for a user's
- * protocol, since a slow device needs seconds to count an endless loop to its limit.
+ * The timeout while the worker is loading code: before its first message, or during a fetch. This
+ * timeout also applies to a run with a user's protocol, since a slow device needs seconds to detect
+ * an endless loop in that code.
  */
 const LONG_SILENCE_MS = 15_000;
-const MOST_RESTARTS = 3;
+const MAX_RESTARTS = 3;
 /** A worker that has delivered frames for this long counts as healthy. */
 const HEALTHY_MS = 10_000;
 
@@ -41,7 +43,10 @@ export class Watchdog {
     this.silentMs = 0;
   }
 
-  /** Adds `elapsedMs` to the wait for a reply. True if the wait exceeds the timeout, which grows with `operations`. */
+  /**
+   * Adds `elapsedMs` to the wait for a reply. Returns true if the wait exceeds the timeout, which
+   * grows with the number of `operations` in the history.
+   */
   tickAndCheckTimeout(elapsedMs: number, operations: number): boolean {
     this.silentMs += elapsedMs;
     const allowedMs = this.isLoadingCode || this.hasUserCode ? LONG_SILENCE_MS : SILENCE_MS;
@@ -50,7 +55,7 @@ export class Watchdog {
 
   /** Counts a restart. Returns false if there have been too many since the worker last recovered. */
   tryCountRestart(): boolean {
-    return ++this.restarts <= MOST_RESTARTS;
+    return ++this.restarts <= MAX_RESTARTS;
   }
 
   recovered(): void {

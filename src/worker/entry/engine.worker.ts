@@ -1,4 +1,9 @@
-/** The script of every worker. It loads the role that the worker's name begins with. */
+/**
+ * The entry point of every Web Worker. The first word of the worker's name selects its role: `run`
+ * simulates a run (`run/serve.ts`), `check` checks a history for consistency, and `tasks` runs
+ * background tasks. Messages that arrive while the role's code is loading are handled afterwards,
+ * in order.
+ */
 import { holdLifeline } from '../base/lifeline.ts';
 import { listen } from '../run/run.worker.ts';
 import type { WorkerRole } from '../base/trusted.ts';
@@ -6,7 +11,7 @@ import type { WorkerRole } from '../base/trusted.ts';
 declare const self: DedicatedWorkerGlobalScope;
 
 const ROLES: Record<WorkerRole, () => Promise<{ listen(): (message: never) => void }>> = {
-  // The opening waits for this one.
+  // The `run` role is bundled instead of lazy-loaded, because the first screen waits for it.
   run: async () => ({ listen }),
   check: () => import('../check/check.worker.ts'),
   tasks: () => import('../tasks/tasks.worker.ts'),
@@ -17,6 +22,7 @@ holdLifeline(self);
 const listening = ROLES[self.name.split(' ')[0] as WorkerRole]().then((role) => role.listen());
 
 self.addEventListener('message', ({ data }) => {
-  // A rejection does not reach the page. An error event does, and the page then starts a new worker.
-  listening.then((hear) => hear(data as never)).catch((error: unknown) => self.reportError(error));
+  // Report a failure as an error event, which makes the page start a new worker. An unhandled
+  // rejection would not reach the page.
+  listening.then((handle) => handle(data as never)).catch((error: unknown) => self.reportError(error));
 });

@@ -2,7 +2,10 @@ import { SECOND } from '../../engine/internal.ts';
 import type { Simulation } from '../../engine/internal.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 
-/** Overload data for the map. Empty unless a queue rejected a request, a client is retrying or a waiting room is used. */
+/**
+ * Returns the overload data for the map. Returns an empty object unless a queue rejected a request,
+ * a client is retrying or a waiting room is used.
+ */
 export function congestionOf(simulation: Simulation): Pick<RunSummary, 'congestion'> {
   const { scenario, now } = simulation;
   const { rejections, offered: _, ...clients } = simulation.congestion;

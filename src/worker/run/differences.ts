@@ -19,7 +19,7 @@ export interface HistoryPrefix {
   readonly lostWriteIds: ReadonlySet<OperationId>;
 }
 
-const askedFor = ({ client, invokedAt, service, op }: OperationRecord): string =>
+const requestKey = ({ client, invokedAt, service, op }: OperationRecord): string =>
   JSON.stringify([client, invokedAt, service, op]);
 
 function comparedOutcomeOf(
@@ -32,35 +32,35 @@ function comparedOutcomeOf(
 }
 
 export function differingOperations(
-  here: HistoryPrefix,
-  there: HistoryPrefix,
+  current: HistoryPrefix,
+  other: HistoryPrefix,
 ): readonly OperationDifference[] {
   const others = new Map<string, OperationRecord[]>();
-  for (const record of there.operations) {
-    const name = askedFor(record);
+  for (const record of other.operations) {
+    const name = requestKey(record);
     others.set(name, [...(others.get(name) ?? []), record]);
   }
-  const pairs: (readonly [OperationRecord | null, OperationRecord | null])[] = here.operations.map(
-    (record) => [record, others.get(askedFor(record))?.shift() ?? null],
+  const pairs: (readonly [OperationRecord | null, OperationRecord | null])[] = current.operations.map(
+    (record) => [record, others.get(requestKey(record))?.shift() ?? null],
   );
   for (const left of others.values()) for (const record of left) pairs.push([null, record]);
-  const at = ([a, b]: (typeof pairs)[number]): number => (a ?? b)!.invokedAt;
+  const invokedAtOf = ([a, b]: (typeof pairs)[number]): number => (a ?? b)!.invokedAt;
   return pairs
-    .toSorted((a, b) => at(a) - at(b))
+    .toSorted((a, b) => invokedAtOf(a) - invokedAtOf(b))
     .map(([a, b]) => ({
       inCurrentRun: a,
       inOtherRun: b,
-      outcomes: [comparedOutcomeOf(a, here), comparedOutcomeOf(b, there)] as const,
+      outcomes: [comparedOutcomeOf(a, current), comparedOutcomeOf(b, other)] as const,
     }))
     .filter(({ outcomes }) => outcomes[0] !== outcomes[1]);
 }
 
 /** Compares two simulations, which must be at the same simulated time. */
-export function differences(here: Simulation, there: Simulation): BranchDifferences {
+export function differences(current: Simulation, other: Simulation): BranchDifferences {
   return {
-    operations: differingOperations(historyPrefixOf(here), historyPrefixOf(there)),
-    inCurrentRun: standingOf(here),
-    inOtherRun: standingOf(there),
+    operations: differingOperations(historyPrefixOf(current), historyPrefixOf(other)),
+    inCurrentRun: comparedStateOf(current),
+    inOtherRun: comparedStateOf(other),
   };
 }
 
@@ -76,7 +76,7 @@ function historyPrefixOf(simulation: Simulation): HistoryPrefix {
  * True if the replicas may still differ because one side of a partition served requests on its own. The partition may
  * be ongoing or already healed.
  */
-function isApart(simulation: Simulation): boolean {
+function isDiverged(simulation: Simulation): boolean {
   const { scenario, played: run, now, cuts } = simulation;
   const cut = scenario.fibres.flatMap(({ id }, fibre) => (cuts[fibre]! >= 0 ? [id] : []));
   if (cut.length === 0 && simulation.measures().convergedAt !== null) return false;
@@ -89,12 +89,12 @@ function isApart(simulation: Simulation): boolean {
   return sides.length > 1 && sides.some(({ ability }) => ability === 'answers-alone');
 }
 
-function standingOf(simulation: Simulation): ComparedRunState {
+function comparedStateOf(simulation: Simulation): ComparedRunState {
   const { anomalies } = countOutcomes(simulation).wholeRun;
   const key = shownKey(simulation.scenario);
   return {
     violationCount: anomalies,
-    isDiverged: isApart(simulation),
+    isDiverged: isDiverged(simulation),
     values: simulation.replicas.map(({ slot }) => simulation.held(slot, key)?.data ?? null),
   };
 }

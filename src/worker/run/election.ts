@@ -1,4 +1,8 @@
-/** Reads the stage of a Raft election from the replicas' state. */
+/**
+ * Derives the progress of a Raft election from the replicas' state, for the captions, the vote
+ * counts on the map and the playback speed. Only replicas that are running and can reach a majority
+ * count as contenders.
+ */
 import { modePreset, raftTiming, majorityOf } from '../../engine/internal.ts';
 import type {
   Micros,
@@ -14,7 +18,7 @@ import type { Ballot, Election, Situation } from '../shared/situation.ts';
 import { reachIn } from './reach.ts';
 
 /** How long a leader counts as newly elected. */
-const NEW_FOR: Micros = 3_000_000;
+const NEWLY_ELECTED_FOR: Micros = 3_000_000;
 
 function electorateOf(simulation: Simulation) {
   const { service, key, settings } = focusOf(simulation.scenario);
@@ -30,8 +34,11 @@ function electorateOf(simulation: Simulation) {
   return { live, canWin, need };
 }
 
-/** A leader that cannot receive still sends heartbeats, so no election timeout fires until it steps down. */
-function hearsLeader(
+/**
+ * Returns true if `follower` still receives a leader's heartbeats. A leader that cannot receive
+ * messages can still send heartbeats, so no election timeout fires until that leader steps down.
+ */
+function receivesHeartbeats(
   simulation: Simulation,
   live: readonly { slot: number; host: string }[],
   follower: string,
@@ -46,11 +53,14 @@ function hearsLeader(
   );
 }
 
-/** The latest time without a leader, of the service on display. */
+/** Returns the latest period in which the displayed service had no leader. */
 export const leaderlessGapOf = (simulation: Simulation): LeaderlessGap | undefined =>
   simulation.leaderlessGap(focusOf(simulation.scenario).service);
 
-/** Null under a settled leader, and for campaigns that never end, such as a minority's. */
+/**
+ * Returns the election that is in progress or has just ended. Returns null if there is an
+ * established leader, or if no candidate can win, as in a minority partition.
+ */
 export function electionOf(simulation: Simulation): Election | null {
   const { scenario, moments, now } = simulation;
   if (Object.keys(scenario.services).length > 1) return null;
@@ -61,11 +71,11 @@ export function electionOf(simulation: Simulation): Election | null {
 
   const { live, canWin, need } = electorateOf(simulation);
   const [leader] = live
-    .map((one) => ({ ...one, ...simulation.facts(one.slot)! }))
-    .filter((one) => one.role === 'leader' && canWin(one))
+    .map((replica) => ({ ...replica, ...simulation.facts(replica.slot)! }))
+    .filter((replica) => replica.role === 'leader' && canWin(replica))
     .sort((a, b) => b.term - a.term);
   if (leader) {
-    const isNew = moments.reelectedAt !== null && now - moments.reelectedAt < NEW_FOR;
+    const isNew = moments.reelectedAt !== null && now - moments.reelectedAt < NEWLY_ELECTED_FOR;
     const { host, term } = leader;
     if (!isNew) return null;
     return { phase: 'elected', host, term, votes: moments.wasPromoted ? 0 : need, need };
@@ -84,7 +94,7 @@ export function electionOf(simulation: Simulation): Election | null {
   const { host, term, votes } = first;
   if (
     votes.length === 0 &&
-    contenders.every((contender) => hearsLeader(simulation, live, contender.host))
+    contenders.every((contender) => receivesHeartbeats(simulation, live, contender.host))
   )
     return null;
   if (votes.length === 0)
@@ -99,7 +109,10 @@ export function electionOf(simulation: Simulation): Election | null {
   return { phase: isCandidate(first) ? voting : 'pre-vote', host, term, votes: votes.length, need };
 }
 
-/** Candidates that cannot reach a majority are left out: they campaign in vain several times a second. */
+/**
+ * Returns each candidate's vote count. Candidates that cannot reach a majority are omitted, because
+ * they start a futile campaign several times a second.
+ */
 export function ballotsOf(simulation: Simulation, election: Election): Ballot[] {
   if (election.phase === 'waiting') return [];
   const { need } = election;
@@ -115,7 +128,11 @@ export function ballotsOf(simulation: Simulation, election: Election): Ballot[] 
   });
 }
 
-/** For a user's protocol that exports `raftState`, and otherwise null. A vote counts from when it is cast. */
+/**
+ * Returns each candidate's vote count in a user's protocol that exports `raftState`. Returns null
+ * for any other protocol. A vote counts as soon as it is cast, even if the candidate has not
+ * received it.
+ */
 export function declaredBallotsOf(simulation: Simulation): Ballot[] | null {
   const declares = simulation.replicas.some(
     ({ protocol, state }) => state && protocol.agreesBy !== 'log' && protocol.log?.(state),
@@ -135,22 +152,31 @@ export function declaredBallotsOf(simulation: Simulation): Ballot[] | null {
   });
 }
 
+/**
+ * Returns the replica that voted for two candidates in its current term, which only an injected bug
+ * can cause. Returns an empty object if there is none.
+ */
 export function doubleVoteIn(simulation: Simulation): Pick<Situation, 'doubleVote'> {
   const { moments, scenario, replicas } = simulation;
   if (!moments.doubleVote || Object.keys(scenario.services).length > 1) return {};
   const { hosts, raft } = focusOf(scenario).settings;
   const { slot, first, second } = moments.doubleVote;
   const { term } = second;
-  // Terms start again after a switch of mode, so in a sound run this would be two different elections.
+  // Report a double vote only if a bug is injected. Terms restart after a mode switch, so in a
+  // correct run the two votes belong to different elections.
   if (!raft?.bug || simulation.facts(slot)?.term !== term) return {};
   const host = hosts[replicas[slot]!.id]!;
   return { doubleVote: { host, term, first: hosts[first.to]!, second: hosts[second.to]! } };
 }
 
+/**
+ * Returns the stage of the election in progress, from which the page chooses the playback speed.
+ */
 export function electionOutlook(simulation: Simulation): Pick<Lookahead, 'election'> {
   const phase = electionOf(simulation)?.phase;
   if (phase === undefined || phase === 'elected') return {};
-  // After a split vote the candidates only wait for their next timeout.
+  // Count the election as voting only while vote messages are in flight. After a split vote, the
+  // candidates just wait for their next timeout.
   const isVoting =
     phase !== 'waiting' &&
     simulation

@@ -11,7 +11,10 @@ import type { ServiceSign, Holdings } from '../shared/summary-types.ts';
 import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/** Picks a service's key to display: `inView` if the service has it, else a key that a client uses, else its first key. */
+/**
+ * Picks the key to display for a service. That is `inView` if the service has that key, or else a
+ * key that a client uses, or else the service's first key.
+ */
 function shownKeyOf(
   { services, clients }: Scenario,
   service: string,
@@ -23,13 +26,17 @@ function shownKeyOf(
   return phone?.key ?? Object.keys(initial)[0];
 }
 
+/**
+ * Returns the values for the map labels of hosts that do not show the displayed key, such as the
+ * hosts of other services.
+ */
 function serviceSignsOf(simulation: Simulation, focus: Focus, flows: FlowsSeen | undefined) {
   const { scenario, replicas } = simulation;
   const ids = Object.keys(scenario.services);
   const signs = new Map<string, ServiceSign>();
-  for (const { slot, host: index, service: at } of replicas) {
+  for (const { slot, host: index, service: serviceIndex } of replicas) {
     const host = scenario.hosts[index]!.id;
-    const serviceId = ids[at]!;
+    const serviceId = ids[serviceIndex]!;
     const isWanted = focus.settings.hosts.includes(host)
       ? focus.isFlow && serviceId === focus.service
       : !signs.has(host);
@@ -44,6 +51,7 @@ function serviceSignsOf(simulation: Simulation, focus: Focus, flows: FlowsSeen |
   return signs.size > 0 && { serviceSigns: Object.fromEntries(signs) };
 }
 
+/** Returns the net amount that the successful updates of `key` added through each host. */
 function contributionsOf({ services }: Scenario, key: Key, asked: readonly OperationRecord[]) {
   const sums = new Map<string, number>();
   for (const { op, outcome, service, replica } of asked) {
@@ -56,7 +64,11 @@ function contributionsOf({ services }: Scenario, key: Key, asked: readonly Opera
   return Object.fromEntries(sums);
 }
 
-function lackingOf(simulation: Simulation, focus: Focus, asked: readonly OperationRecord[]) {
+/**
+ * Returns the amount that each replica is missing. A replica is listed only if it lacks writes that
+ * finished at least a second ago.
+ */
+function missingAmountsOf(simulation: Simulation, focus: Focus, asked: readonly OperationRecord[]) {
   const { scenario, replicas, now } = simulation;
   const { key, service, settings } = focus;
   const settled = asked.filter(({ finishedAt }) => now - finishedAt >= SECOND);
@@ -64,8 +76,8 @@ function lackingOf(simulation: Simulation, focus: Focus, asked: readonly Operati
   const all = Object.values(contributionsOf(scenario, key, asked)).reduce((a, b) => a + b, 0);
   const index = Object.keys(scenario.services).indexOf(service);
   return Object.fromEntries(
-    replicas.flatMap(({ slot, host, service: at }) => {
-      const value = at === index ? simulation.held(slot, key)?.data : null;
+    replicas.flatMap(({ slot, host, service: serviceIndex }) => {
+      const value = serviceIndex === index ? simulation.held(slot, key)?.data : null;
       if (typeof value !== 'number') return [];
       const applied = value - (settings.initial[key] ?? 0);
       const isShort = Math.sign(total) * (total - applied) > 0 && applied !== all;
@@ -101,7 +113,7 @@ export function holdingsOf(
       contributions: contributionsOf(simulation.scenario, focus.key, asked),
       // Report no missing writes for a sharded value: a shard is not expected to have other shards' writes.
       missingAmountByHost:
-        shardsOf(simulation.scenario).length > 0 ? {} : lackingOf(simulation, focus, asked),
+        shardsOf(simulation.scenario).length > 0 ? {} : missingAmountsOf(simulation, focus, asked),
       belowZero: belowZeroOf(simulation, focus),
     }),
   };
