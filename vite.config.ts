@@ -1,3 +1,8 @@
+/**
+ * Configures the build, the dev server and Vitest. The project's own plugins are in `src/build/`.
+ * The default build is a static site, and the mode `single` builds one self-contained HTML file.
+ */
+
 import react from '@vitejs/plugin-react';
 import { defineConfig, mergeConfig } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
@@ -21,7 +26,7 @@ import { BREAKPOINTS } from './src/ui/kit/breakpoints.ts';
 import { sized } from './test/tiers.ts';
 
 /** Tests that mock modules and therefore need isolation from other test files. */
-const APART = [
+const ISOLATED_TESTS = [
   'test/course/content/systems/registration.test.ts',
   'test/formats/link/link-cost.test.ts',
   'test/tools/model/swarm/{ages,members,switches}.test.ts',
@@ -29,7 +34,9 @@ const APART = [
 ];
 
 /** UI tests that mock modules, remove a feature, or need an untouched browser history. */
-const DOM_APART = ['test/**/{practice,presenter,released-views,without-a-feature}.test.tsx'];
+const ISOLATED_DOM_TESTS = [
+  'test/**/{practice,presenter,released-views,without-a-feature}.test.tsx',
+];
 
 const config: ViteUserConfig = {
   base: './',
@@ -52,17 +59,21 @@ const config: ViteUserConfig = {
   build: {
     target: 'es2023',
     sourcemap: true,
-    // Of the supported browsers only Safari 16 lacks `modulepreload`, and it works without the hint.
+    // Skip the `modulepreload` polyfill. Of the supported browsers only Safari 16 lacks that hint,
+    // and the app works there without it.
     modulePreload: { polyfill: false },
-    // The page's policy allows no `data:` font.
+    // Never inline fonts, because the page's Content Security Policy does not allow `data:` fonts.
     assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
-    // Chunks name each other through an import map, so that a change in one does not rename those that import it.
+    // Resolve imports between chunks through an import map. A change in one chunk then does not
+    // change the hashed names of the chunks that import it.
     chunkImportMap: true,
-    // Chunks are large on purpose. Their budgets are in gzipped bytes, and browser tests check them.
+    // Raise the warning limit, since the chunks are large on purpose. Browser tests check their
+    // size budgets, in gzipped bytes.
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
-      // Suppresses plugin timing warnings, which are noise for someone starting the app.
-      // A feature imports lazily whichever chunk the build puts its code in.
+      // Turn off two warnings. Plugin timings are noise for someone starting the app. A dynamic
+      // import that is also bundled statically is intended, because a feature always imports its
+      // code lazily, whichever chunk the build puts that code in.
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
       output: { codeSplitting: { groups: CHUNKS } },
     },
@@ -90,7 +101,7 @@ const config: ViteUserConfig = {
           name: 'engine',
           environment: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/e2e/**', '**/node_modules/**', ...APART],
+          exclude: ['test/e2e/**', '**/node_modules/**', ...ISOLATED_TESTS],
           setupFiles: ['test/seeded.ts'],
           // These tests share no state except imports, so modules are loaded once rather than per file.
           isolate: false,
@@ -101,7 +112,7 @@ const config: ViteUserConfig = {
         test: {
           name: 'apart',
           environment: 'node',
-          include: APART,
+          include: ISOLATED_TESTS,
           setupFiles: ['test/seeded.ts'],
         },
       },
@@ -112,7 +123,7 @@ const config: ViteUserConfig = {
           environment: 'happy-dom',
           isolate: false,
           include: ['test/**/*.test.tsx'],
-          exclude: DOM_APART,
+          exclude: ISOLATED_DOM_TESTS,
           setupFiles: ['test/seeded.ts', 'test/ui/shell/setup.ts'],
         },
       },
@@ -121,7 +132,7 @@ const config: ViteUserConfig = {
         test: {
           name: 'dom-apart',
           environment: 'happy-dom',
-          include: DOM_APART,
+          include: ISOLATED_DOM_TESTS,
           setupFiles: ['test/seeded.ts', 'test/ui/shell/setup.ts'],
         },
       },

@@ -47,7 +47,9 @@ function render({ app, screen }: Parts, container: HTMLElement): void {
     page.lang = shown = language;
     // Render synchronously, so the static placeholders are replaced before the page is unhidden.
     flushSync(() =>
-      root.render(<AppShell shell={{ app, words: messages, language, screen }} map={<LiveMap />} />),
+      root.render(
+        <AppShell shell={{ app, words: messages, language, screen }} map={<LiveMap />} />,
+      ),
     );
     page.classList.remove('returning');
     app.actions.onTextChanged();

@@ -58,7 +58,8 @@ export function createBrowserApp(
     panel: pageIn(search),
     playground: playgroundIn(search),
   });
-  if (unknownParameter) app.store.setState({ notice: { key: 'address', parameters: { name: unknownParameter } } });
+  if (unknownParameter)
+    app.store.setState({ notice: { key: 'address', parameters: { name: unknownParameter } } });
   if (embedded) followVisibility(app.store, document.documentElement);
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {

@@ -156,7 +156,8 @@ class Application implements App {
         this.session.setSubscriptions(now);
       if (now.isOutOfView !== before.isOutOfView) this.followView();
       // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
-      if (FIELDS_IN_URL.some((field) => now[field] !== before[field])) this.hasUnsavedChanges = true;
+      if (FIELDS_IN_URL.some((field) => now[field] !== before[field]))
+        this.hasUnsavedChanges = true;
       if (currentLessonPlace(now) !== currentLessonPlace(before)) this.hasUnsavedChanges = true;
       const showWholeRun = wantsWholeRun(now, before);
       if (showWholeRun !== now.showWholeRun) this.store.setState({ showWholeRun });
@@ -165,8 +166,7 @@ class Application implements App {
 
   readonly frame: App['frame'] = () => this.session.frame;
   readonly onFrame: App['onFrame'] = (listener) => this.session.onFrame(listener);
-  readonly openReplays: App['openReplays'] = (...args) =>
-    this.session.client.openReplays(...args);
+  readonly openReplays: App['openReplays'] = (...args) => this.session.client.openReplays(...args);
   readonly comparedApps: App['comparedApps'] = () => this.comparisons?.apps ?? [];
 
   readonly start = (): void => {

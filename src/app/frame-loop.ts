@@ -43,8 +43,8 @@ export class FrameLoop {
   wokenBy(ports: AppPorts): AppPorts {
     const { openChannel, lazyCode } = ports;
     const waking =
-      <Given extends unknown[]>(call: (...args: Given) => void) =>
-      (...args: Given): void => {
+      <Args extends unknown[]>(call: (...args: Args) => void) =>
+      (...args: Args): void => {
         this.wake();
         call(...args);
       };

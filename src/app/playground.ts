@@ -44,8 +44,8 @@ export function openPlayground(
     store.setState({ notice: null });
     opener.showOwn();
   }
-  // The user's run is on a custom topology. If a page covers that run, only close the page below.
-  // Otherwise start a new run on the default map.
+  // If the user's run is on a custom topology, start a new run on the default map. Skip that if a
+  // page is open, because the user then only wants to return from the page to their run.
   else if (!isPlayground(state.run) && state.page === null) opener.openScenario('mumbai');
   // Close the open panel, unless the user opened it while the playground was loading.
   actions.openPanel(state.panel === panelAtPress ? null : state.panel);

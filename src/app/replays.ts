@@ -177,7 +177,8 @@ export class Replays implements RunReplacer {
     };
     const { undoHistory, branches, run: previousRun } = this.state;
     const last = undoHistory.done.at(-1);
-    const continuesSeries = isTrial(kind) && isTrial(last?.kind) && isSameRun(last!.after.run, previousRun);
+    const continuesSeries =
+      isTrial(kind) && isTrial(last?.kind) && isSameRun(last!.after.run, previousRun);
     const done = savesBranch
       ? [...undoHistory.done.slice(1 - MAX_UNDO_DEPTH), { kind, before: this.version(), after }]
       : [];

@@ -55,7 +55,9 @@ export function withLockGuard({ store, session }: Parts, actions: Actions): Acti
   const refuse = () => session.showNotice({ key: 'locked', parameters: {} });
   const guard = ([name, action]: [string, (...args: unknown[]) => unknown]) => [
     name,
-    CHANGING.has(name) ? (...args: unknown[]) => (isLocked(name) ? refuse() : action(...args)) : action,
+    CHANGING.has(name)
+      ? (...args: unknown[]) => (isLocked(name) ? refuse() : action(...args))
+      : action,
   ];
   return Object.fromEntries(Object.entries(actions).map(guard)) as Actions;
 }

@@ -35,7 +35,9 @@ function comparableServiceOf(run: Run, shown: AlternativesOrigin['focus']): Focu
   const focus = focusOf(withFocus(resolved.value, shown));
   // A run that scripts a mode switch or a Raft leadership transfer cannot be meaningfully replayed in another mode.
   const isSwitched = resolved.value.timeline.some(
-    (intervention) => (intervention.kind === 'switch' || intervention.kind === 'transfer') && intervention.service === focus.service,
+    (intervention) =>
+      (intervention.kind === 'switch' || intervention.kind === 'transfer') &&
+      intervention.service === focus.service,
   );
   return isSwitched ? null : focus;
 }
@@ -81,7 +83,10 @@ export class Alternatives {
     this.origin = origin;
     const { interventions } = unswitched(origin.run);
     for (const [rank, cached] of this.cacheByRank)
-      this.cacheByRank.set(rank, cached && { mode: cached.mode, run: { ...cached.run, interventions } });
+      this.cacheByRank.set(
+        rank,
+        cached && { mode: cached.mode, run: { ...cached.run, interventions } },
+      );
     return this;
   }
 

@@ -289,14 +289,19 @@ export class ComparisonRun implements App {
     const mainState = this.ports.mainApp.store.getState();
     const before = perRunStateOf(store.getState());
     // True unless the user has rewound and playback has yet to catch up.
-    const hasCaughtUp = mainState.playheadBeforeRewind === null || mainState.playhead >= mainState.playheadBeforeRewind;
+    const hasCaughtUp =
+      mainState.playheadBeforeRewind === null ||
+      mainState.playhead >= mainState.playheadBeforeRewind;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.seekStatus === 'blank';
     store.setState({
       ...mainState,
       ...before,
       ...results,
-      timelineResults: mainState.timelineResults && { ...mainState.timelineResults, ...this.measured },
+      timelineResults: mainState.timelineResults && {
+        ...mainState.timelineResults,
+        ...this.measured,
+      },
       violationMoment: hasCaughtUp ? null : before.violationMoment,
       simulatedUntil: view.simulatedUntil,
       seekStatus: blank ? 'blank' : replaying,

@@ -206,7 +206,9 @@ export class ComparisonRuns {
       return;
     }
     if (now.run !== before.run) this.follow(before.run, now.run);
-    const isClockOnly = keysOf(now).every((key) => now[key] === before[key] || PLAYBACK_FIELDS.has(key));
+    const isClockOnly = keysOf(now).every(
+      (key) => now[key] === before[key] || PLAYBACK_FIELDS.has(key),
+    );
     for (const compared of this.compared) {
       // Only one panel is open at a time across all runs.
       if (now.panel !== null && now.panel !== before.panel)

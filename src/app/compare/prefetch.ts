@@ -160,7 +160,9 @@ export class ModePrefetcher {
       return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
     });
     // Reuse workers that are no longer needed, since their code is already compiled.
-    const spare = this.runs.filter((prefetched) => !wanted.some(({ run }) => prefetched.hasLoaded(run)));
+    const spare = this.runs.filter(
+      (prefetched) => !wanted.some(({ run }) => prefetched.hasLoaded(run)),
+    );
     const before = this.runs;
     this.runs = [];
     for (const { run, isNeeded, mayStart } of wanted) {
@@ -172,7 +174,8 @@ export class ModePrefetcher {
       if (!prefetched) continue;
       if (prefetched.hasFailed || (prefetched.failure === 'died' && !isNeeded)) {
         const retryMs = prefetched.failure === 'notFetched' ? RETRY_MS : Infinity;
-        if (prefetched.hasLoaded(run)) this.failedRuns = [...this.failedRuns.slice(-1), { run, retryMs }];
+        if (prefetched.hasLoaded(run))
+          this.failedRuns = [...this.failedRuns.slice(-1), { run, retryMs }];
         prefetched.client.close();
         continue;
       }

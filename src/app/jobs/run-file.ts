@@ -28,7 +28,10 @@ export async function sendOperations(
   const { length, changed } = listDelta(before, now);
   for (let offset = 0; offset === 0 || offset < changed.length; offset += BATCH_SIZE) {
     if (offset > 0) await nextTask();
-    ask({ kind: 'operations', delta: { length, changed: changed.slice(offset, offset + BATCH_SIZE) } });
+    ask({
+      kind: 'operations',
+      delta: { length, changed: changed.slice(offset, offset + BATCH_SIZE) },
+    });
   }
 }
 

@@ -55,7 +55,8 @@ export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProbl
 export function draftText(draft: Scenario): string {
   // Use the system file format only for a draft without errors, because that format omits every
   // demo that an error prevents from running.
-  const system = typeof draft.system === 'object' && problemsOf(draft).length === 0 && systemOf(draft);
+  const system =
+    typeof draft.system === 'object' && problemsOf(draft).length === 0 && systemOf(draft);
   if (system) return systemText(system.record);
   const readable = `${JSON.stringify(draft, null, 2)}\n`;
   return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);

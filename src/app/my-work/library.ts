@@ -103,7 +103,9 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
   }
 
   function list(): WorkItem[] {
-    const keys = orNull(() => Array.from({ length: storage.length }, (_, index) => storage.key(index)));
+    const keys = orNull(() =>
+      Array.from({ length: storage.length }, (_, index) => storage.key(index)),
+    );
     const ids = (keys ?? []).flatMap((key) =>
       key?.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
     );

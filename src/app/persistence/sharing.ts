@@ -75,7 +75,8 @@ export function offerOf(
 ): ShareLinkResult {
   const linked = state.guided?.script.linkedMoment;
   const { run, summary } = linked ?? state;
-  const [shown, hash] = linked ? [summary.time, summary.prefixHash] : [time, prefixHash];
+  const shown = linked ? summary.time : time;
+  const hash = linked ? summary.prefixHash : prefixHash;
   const { start = 'here' } = choice;
   const playhead = startOf(state, shown, start);
   const firstViolationAt = summary.violations[0]?.time ?? null;
@@ -88,7 +89,8 @@ export function offerOf(
     playedUntil: state.guided || start !== 'here' ? 0 : state.playedUntil,
     // The trace hash covers the run up to now, so omit it if the share link opens at another time.
     prefixHash: playhead === shown ? hash : null,
-    firstContradiction: firstViolationAt !== null && firstViolationAt <= playhead ? firstViolationAt : null,
+    firstContradiction:
+      firstViolationAt !== null && firstViolationAt <= playhead ? firstViolationAt : null,
     language: choice.language === true ? state.language : null,
     title: title?.trim() || null,
     playing: choice.startsPlaying ?? false,

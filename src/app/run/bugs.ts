@@ -170,7 +170,8 @@ export function enableBugChanges(
     path: path(id, protocol),
     value: name,
   }));
-  const isMade = (other: SettingChange): boolean => made.some((change) => change.path === other.path);
+  const isMade = (other: SettingChange): boolean =>
+    made.some((change) => change.path === other.path);
   return [...others.filter((other) => !isMade(other)), ...made];
 }
 

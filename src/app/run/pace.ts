@@ -205,7 +205,8 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   // Speed up gradually, but slow down at once. Also slow down ahead of the next event in a user's request.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.multiplier * Math.exp(step));
-  const brake = nextUserEventAt === null ? Infinity : (nextUserEventAt - input.playhead) / 1e6 / BRAKE_SECONDS;
+  const brake =
+    nextUserEventAt === null ? Infinity : (nextUserEventAt - input.playhead) / 1e6 / BRAKE_SECONDS;
   const multiplier = Math.max(Math.min(ramped, brake), Math.min(target, input.userRequestSpeed));
   return { speed: { auto: true, multiplier: target, reason }, multiplier, fastForward };
 }

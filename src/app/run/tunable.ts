@@ -167,7 +167,10 @@ const REGIONAL_LEVELS: readonly ConsistencyLevelName[] = [
   'EACH_QUORUM',
   'LOCAL_SERIAL',
 ];
-const REPLICAS_NEEDED: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
+const REPLICAS_NEEDED: Partial<Record<ConsistencyLevelName | number, number>> = {
+  TWO: 2,
+  THREE: 3,
+};
 
 /**
  * Returns the consistency levels to offer: the levels that these replicas and regions allow, plus
@@ -200,7 +203,8 @@ function clientTimeoutsOf(
     deadline: same(phones.map(({ deadline }) => deadline)),
     retries: same(phones.map(({ retries }) => retries ?? 0)),
     isSetByUser: phones.some(
-      ({ id }) => userSetPaths.has(`clients.${id}.deadline`) || userSetPaths.has(`clients.${id}.retries`),
+      ({ id }) =>
+        userSetPaths.has(`clients.${id}.deadline`) || userSetPaths.has(`clients.${id}.retries`),
     ),
   };
 }

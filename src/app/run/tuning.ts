@@ -76,7 +76,10 @@ const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
  * Turns off circuit breakers, capacity limits and rate limits in a custom scenario, as `changes` asks. They have no
  * "off" value, so they are deleted.
  */
-function withoutGuards(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
+function withoutGuards(
+  scenario: Run['scenario'],
+  changes: readonly SettingChange[],
+): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
   return changes.reduce((before, { path, value }) => {
     const [, id = '', field, bank = ''] = (value === null && GUARD.exec(path)) || [];

@@ -28,7 +28,8 @@ export function limitBranches({ store, session, work }: Parts): void {
     a !== b && isSameRunPart(a.run.interventions, b.run.interventions);
   const isRepeat = (branch: Branch): boolean =>
     branch.name === null &&
-    (branch.run.interventions.length === 0 || listed.some((other) => hasSameActions(branch, other)));
+    (branch.run.interventions.length === 0 ||
+      listed.some((other) => hasSameActions(branch, other)));
   while (listed.length > LISTED_BRANCHES_MAX) {
     const others = listed.filter((branch) => divergenceTime(branch.run, run) < Infinity);
     const repeat = others.find(isRepeat);

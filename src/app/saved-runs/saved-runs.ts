@@ -56,7 +56,13 @@ const DAMAGED_KEY = 'cap-local-damaged';
 /** The storage key for the last few URL fragments of this tab's own run. */
 const ADDRESSES_KEY = 'cap-local-own-addresses';
 const ADDRESSES_MAX = 4;
-const STORED_FIELDS = ['branches', 'comparedRuns', 'title', 'lock', 'savedTunableSettings'] as const;
+const STORED_FIELDS = [
+  'branches',
+  'comparedRuns',
+  'title',
+  'lock',
+  'savedTunableSettings',
+] as const;
 
 class SavedRuns {
   private readonly app: SavedRunsParts;

@@ -115,7 +115,8 @@ export function hasWork(content: EditableContent): boolean {
   const fresh = playgroundRun(run.scenario as string, NO_STORAGE);
   const traffic = trafficChanges(run, 'off').map(({ path }) => path);
   const isChosen = (setting: Run['settings'][number]): boolean =>
-    !traffic.includes(setting.path) && !fresh.settings.some((standard) => isAlike(standard, setting));
+    !traffic.includes(setting.path) &&
+    !fresh.settings.some((standard) => isAlike(standard, setting));
   return [run, ...comparedRuns].some(
     ({ seed, settings }) =>
       seed !== fresh.seed || [...settings, ...savedTunableSettings].some(isChosen),

@@ -16,7 +16,8 @@ export const originAt = (page: PanelId | null): Origin => ({ page, panel: page, 
  * Records whether the current puzzle was opened from another page of the app. A puzzle is a page
  * and not a run, so it has no origin, and closing it goes to the previous history entry.
  */
-export const setOpenedFromPage = (isOpened: boolean): void => updateEntry({ isOpenedFromPage: isOpened });
+export const setOpenedFromPage = (isOpened: boolean): void =>
+  updateEntry({ isOpenedFromPage: isOpened });
 
 /**
  * Goes back in the browser's history if the current page was opened from another page of the app.

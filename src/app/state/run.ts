@@ -51,6 +51,7 @@ export interface RunState {
   readonly comparedRuns: readonly Run[];
 }
 
+/** The actions that change the run on screen, or replay or compare it. */
 export interface RunActions {
   readonly cut: (fibres: readonly string[], where?: readonly number[]) => void;
   readonly heal: (fibres: readonly string[]) => void;

@@ -89,7 +89,8 @@ async function save(wish: OfflineWish, report?: (progress: OfflineProgress) => v
       part !== 'seen' && (language === null || (wish.language ?? language) === language),
   );
   const missing = new Set(whole.filter(({ url }) => !cached.has(new URL(url, location.href).href)));
-  const sum = (subset: Iterable<OfflineFile>) => [...subset].reduce((total, file) => total + file.bytes, 0);
+  const sum = (subset: Iterable<OfflineFile>) =>
+    [...subset].reduce((total, file) => total + file.bytes, 0);
   const reportState = (state: OfflineProgress['state']) =>
     report?.({ state, savedBytes: sum(whole) - sum(missing), wholeBytes: sum(whole) });
   const saveAll = async (wanted: (file: OfflineFile) => boolean) => {
@@ -146,7 +147,8 @@ async function deleteOldCaches(): Promise<void> {
   // Keep the older caches while other tabs are open. Those tabs still run an older build, whose
   // files the server may no longer have.
   const tabs = await self.clients.matchAll({ type: 'window' });
-  if (tabs.length <= 1) await Promise.all((await olderCaches()).map((older) => caches.delete(older)));
+  if (tabs.length <= 1)
+    await Promise.all((await olderCaches()).map((older) => caches.delete(older)));
   await self.clients.claim();
 }
 

@@ -5,24 +5,31 @@
  * in order.
  */
 import { holdLifeline } from '../base/lifeline.ts';
-import { listen } from '../run/run.worker.ts';
+import { createMessageHandler } from '../run/run.worker.ts';
 import type { WorkerRole } from '../base/trusted.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-const ROLES: Record<WorkerRole, () => Promise<{ listen(): (message: never) => void }>> = {
+const ROLES: Record<
+  WorkerRole,
+  () => Promise<{ createMessageHandler(): (message: never) => void }>
+> = {
   // The `run` role is bundled instead of lazy-loaded, because the first screen waits for it.
-  run: async () => ({ listen }),
+  run: async () => ({ createMessageHandler }),
   check: () => import('../check/check.worker.ts'),
   tasks: () => import('../tasks/tasks.worker.ts'),
 };
 
 holdLifeline(self);
 
-const listening = ROLES[self.name.split(' ')[0] as WorkerRole]().then((role) => role.listen());
+const listening = ROLES[self.name.split(' ')[0] as WorkerRole]().then((role) =>
+  role.createMessageHandler(),
+);
 
 self.addEventListener('message', ({ data }) => {
   // Report a failure as an error event, which makes the page start a new worker. An unhandled
   // rejection would not reach the page.
-  listening.then((handle) => handle(data as never)).catch((error: unknown) => self.reportError(error));
+  listening
+    .then((handle) => handle(data as never))
+    .catch((error: unknown) => self.reportError(error));
 });

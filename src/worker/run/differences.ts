@@ -40,9 +40,8 @@ export function differingOperations(
     const name = requestKey(record);
     others.set(name, [...(others.get(name) ?? []), record]);
   }
-  const pairs: (readonly [OperationRecord | null, OperationRecord | null])[] = current.operations.map(
-    (record) => [record, others.get(requestKey(record))?.shift() ?? null],
-  );
+  const pairs: (readonly [OperationRecord | null, OperationRecord | null])[] =
+    current.operations.map((record) => [record, others.get(requestKey(record))?.shift() ?? null]);
   for (const left of others.values()) for (const record of left) pairs.push([null, record]);
   const invokedAtOf = ([a, b]: (typeof pairs)[number]): number => (a ?? b)!.invokedAt;
   return pairs

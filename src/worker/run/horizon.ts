@@ -1,6 +1,10 @@
 /**
- * Records the upcoming times at which automatic playback should slow down: user operations and their messages, leader
- * changes and planned interventions.
+ * Records the upcoming times at which automatic playback should slow down: the user's operations
+ * and their messages, leader changes and planned interventions.
+ *
+ * The worker simulates ahead of the playhead, and calls `observe` after each small step. The page
+ * receives the next such time with every frame, so it can slow down before an event instead of
+ * after it.
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/internal.ts';
 import type { Lookahead } from '../shared/messages.ts';
@@ -11,9 +15,9 @@ class EventTimes {
   private times: Micros[] = [];
 
   add(time: Micros): void {
-    let at = this.times.length;
-    while (at > 0 && (this.times[at - 1] ?? 0) > time) at--;
-    if (this.times[at - 1] !== time) this.times.splice(at, 0, time);
+    let index = this.times.length;
+    while (index > 0 && (this.times[index - 1] ?? 0) > time) index--;
+    if (this.times[index - 1] !== time) this.times.splice(index, 0, time);
   }
 
   dropAfter(time: Micros): void {
@@ -26,7 +30,7 @@ class EventTimes {
 }
 
 /** How long after a user operation's reply its messages may still be in flight. */
-const AFTERMATH: Micros = 1_000_000;
+const TRAILING_MESSAGES_TIME: Micros = 1_000_000;
 
 /** How often to check for a leader change. Leaders change rarely, so there is no need to check more often. */
 const LEADERS_EVERY: Micros = 20_000;
@@ -34,7 +38,10 @@ const LEADERS_EVERY: Micros = 20_000;
 export class Horizon {
   private readonly userMoments = new EventTimes();
   private readonly otherMoments = new EventTimes();
-  /** Sorted times of the planned client requests. `nextRequest` indexes the first one not yet reached. */
+  /**
+   * The sorted times of the planned client requests. `nextRequest` is the index of the first
+   * request that has not been reached.
+   */
   private requestTimes: readonly Micros[] = [];
   private nextRequest = 0;
   private readonly leaders: number[] = [];
@@ -42,7 +49,10 @@ export class Horizon {
   private seenOperations = 0;
   private readonly userOperationIds = new Set<OperationId>();
   private readonly pendingOperationIds = new Set<OperationId>();
-  /** Send time by message id. A retransmitted message has a new send time and is recorded again. */
+  /**
+   * The send time of each message, by id. A retransmitted message has a new send time and is
+   * recorded again.
+   */
   private readonly sentAtByMessage = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
@@ -71,7 +81,7 @@ export class Horizon {
     this.observe(simulation);
   }
 
-  /** Adds a moment that the simulation cannot report itself. */
+  /** Adds a time at which playback should slow down, for an event that `observe` cannot detect. */
   addMoment(time: Micros): void {
     this.otherMoments.add(time);
   }
@@ -82,11 +92,11 @@ export class Horizon {
     if (now >= this.leadersSeenAt + LEADERS_EVERY && this.refreshLeaders(simulation)) {
       this.otherMoments.add(now);
     }
-    const result = this.nextRequest;
+    const previousRequest = this.nextRequest;
     while ((this.requestTimes[this.nextRequest] ?? Infinity) <= now) this.nextRequest++;
-    if (result !== this.nextRequest) this.trackNewOperations(simulation);
+    if (previousRequest !== this.nextRequest) this.trackNewOperations(simulation);
     this.closeOperations(simulation);
-    if (this.pendingOperationIds.size > 0) this.watchUntil = now + AFTERMATH;
+    if (this.pendingOperationIds.size > 0) this.watchUntil = now + TRAILING_MESSAGES_TIME;
     if (now <= this.watchUntil) this.watchFlights(simulation);
   }
 
@@ -116,7 +126,10 @@ export class Horizon {
     return this.userMoments.next(time);
   }
 
-  /** Updates `leaders` and returns true if it changed. This is cheaper than scanning the event log. */
+  /**
+   * Updates `leaders` and returns true if the list changed. This is cheaper than scanning the event
+   * log.
+   */
   private refreshLeaders(simulation: Simulation): boolean {
     const { leaders } = this;
     this.leadersSeenAt = simulation.now;
@@ -148,7 +161,7 @@ export class Horizon {
       const record = simulation.operation(id);
       if (!record || record.outcome === null) continue;
       this.pendingOperationIds.delete(id);
-      this.watchUntil = simulation.now + AFTERMATH;
+      this.watchUntil = simulation.now + TRAILING_MESSAGES_TIME;
       this.userMoments.add(record.finishedAt);
     }
   }

@@ -17,7 +17,7 @@ export function takeInspection(simulation: Simulation): ServiceInspection {
   );
   const operations = new Map<OperationId, OperationRecord>();
   for (const id of new Set(replicas.flatMap(({ inspection }) => inspection?.operations ?? []))) {
-    // A call between services goes by the request that it serves.
+    // For a call between services, look up the client request that caused the call.
     const record = simulation.operation(parentOperation(id));
     if (record) operations.set(id, record);
   }

@@ -1,4 +1,15 @@
-/** Keyframes are a bounded set of periodic simulation clones, so that a seek replays only a short stretch. */
+/**
+ * Keeps keyframes: periodic clones of a simulation, from which a seek only has to replay a short
+ * interval.
+ *
+ * Keyframes are spaced by the number of events between them. The spacing is derived from the
+ * measured costs of simulating and of cloning, so that a replay is quick and cloning stays cheap.
+ * The number of keyframes is bounded. When there are too many, the keyframe whose removal leaves
+ * the smallest gap is dropped.
+ *
+ * The first keyframe is the run's start, and is never dropped. A stored simulation must never be
+ * run: callers clone it first.
+ */
 import type { Micros, Simulation } from '../../engine/internal.ts';
 
 interface Keyframe {
@@ -15,7 +26,7 @@ const MIN_KEYFRAMES = 6;
  */
 const LARGE_HISTORY = 50_000;
 const OPERATIONS_PER_CLONE = 5000;
-/** Target wall time for replaying from one keyframe to the next. */
+/** The target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
  * Caps the time spent cloning keyframes (simulation snapshots), as a fraction of the time spent simulating. The true
@@ -24,13 +35,19 @@ const REPLAY_MS = 4;
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
 const SPACING_MAX = 20_000;
-/** A seek leaves a keyframe after this many events, since a drag's next seek is nearby. */
+/**
+ * The number of events after which a seek saves an extra keyframe. While the user drags the
+ * playhead, the next seek is usually nearby.
+ */
 const SEEK_SPACING = 4000;
 
 export class Keyframes {
-  /** Keyframes in time order. The first is the run's start and is never dropped. */
+  /** The regular keyframes, in time order. The first is the run's start and is never dropped. */
   private keyframes: Keyframe[];
-  /** Those that seeks left behind, oldest first. Only somebody who seeks pays for them. */
+  /**
+   * The extra keyframes that were saved during seeks, oldest first. They use memory only if the
+   * user seeks.
+   */
   private nearSeeks: Keyframe[] = [];
   private msPerEvent = 0;
   private readonly totalCost = { eventCount: 0, ms: 0 };
@@ -52,14 +69,16 @@ export class Keyframes {
     this.totalCost.ms += ms;
   }
 
+  /** Returns the estimated wall time for simulating this many events, in milliseconds. */
   costOf(events: number): number {
     const { totalCost } = this;
     return (totalCost.ms / Math.max(1, totalCost.eventCount)) * events;
   }
 
   /**
-   * Saves a snapshot of `simulation` if enough events have run since the last one. Takes the current wall-clock time as
-   * `beforeMs`, and returns the wall-clock time when done. The simulation is on its way to `target`.
+   * Saves a keyframe of `simulation` if enough events have run since the last keyframe. `target` is
+   * the time that the simulation is advancing to, and `beforeMs` is the current wall-clock time.
+   * Returns the wall-clock time when done.
    */
   saveIfDue(
     simulation: Simulation,
@@ -82,7 +101,10 @@ export class Keyframes {
     return afterMs;
   }
 
-  /** Call on the way to a seek's target. */
+  /**
+   * Saves an extra keyframe if the previous keyframe is far behind. Call repeatedly while
+   * simulating towards a seek's target.
+   */
   saveNearSeek(simulation: Simulation): void {
     const { now: time, events: eventCount } = simulation;
     if (eventCount - this.latestAtOrBefore(time).events < SEEK_SPACING) return;
@@ -114,11 +136,16 @@ export class Keyframes {
   private spacing(expectedEvents: number): number {
     if (this.msPerEvent <= 0) return SPACING_MAX;
     const events = Math.max(REPLAY_MS, this.cloneMs / CLONE_SHARE) / this.msPerEvent;
-    // In a long run, space keyframes further apart, since closer ones would soon be discarded anyway.
+    // In a long run, space the keyframes further apart, since closely spaced keyframes would soon
+    // be discarded anyway.
     const longRunSpacing = expectedEvents / MAX_KEYFRAMES;
     return Math.min(SPACING_MAX, Math.max(SPACING_MIN, longRunSpacing, Math.round(events)));
   }
 
+  /**
+   * Drops the keyframe whose removal leaves the smallest gap. The first and the last keyframe are
+   * kept.
+   */
   private thin(): void {
     let drop = 1;
     let best = Infinity;

@@ -1,4 +1,7 @@
-/** Measures the user's run on each of several layouts, as the dashboard would. */
+/**
+ * Replays the user's run on several replica layouts, and measures each replay as the dashboard
+ * would. Each layout gives one row of a comparison table.
+ */
 import {
   Replayer,
   beforeFaults,
@@ -30,27 +33,43 @@ export interface LayoutRow extends Pick<
   ShownOutcomes,
   'window' | 'anomalies' | 'availability' | 'down'
 > {
-  /** The sides of the window's partition, or else one side with every host. */
+  /**
+   * The sides of the partition in the measured time window. Without a partition, there is a single
+   * side with every host.
+   */
   readonly sides: ShownPeriod['sides'];
-  /** The hosts that are down, if the window is still open. */
+  /** The hosts that are down or paused at the end of the replay. */
   readonly downHosts: readonly string[];
-  /** Who led when the fault began or, without one, who leads. */
+  /** The leader when the fault began. If there was no fault, this is the current leader. */
   readonly leader: string | null;
+  /**
+   * Set if the fault could not be applied as the user meant it in this layout, for example to the
+   * leader.
+   */
   readonly miss: MissedMeaning | null;
-  /** Set if the row must not be scored. */
+  /**
+   * Set if a fault does not fit this layout: the layout lacks the targeted host, or adds a host
+   * that the fault does not cover. The row is then not comparable, and must not be scored.
+   */
   readonly escaped: EscapedFault | null;
   readonly hasFewRequests: boolean;
   /**
-   * True until enough requests of the fault have ended for its figures to be representative. The row shows no figures
-   * until then.
+   * True until enough requests have finished during the fault for the metrics to be representative.
+   * The row shows no metrics until then.
    */
   readonly isTooEarly: boolean;
 }
 
-/** Below this, one election or a few pending timeouts move a share by more than five points. */
+/**
+ * The number of requests below which a sample is too small. With fewer, one election or a few
+ * pending timeouts change a rate by more than five percentage points.
+ */
 const FEW_REQUESTS = 60;
 
-/** Answers come before timeouts, so the first requests of a fault mislead until more have ended. */
+/**
+ * Returns true if more requests will finish in the measured window. Successful replies arrive
+ * before timeouts do, so the first results during a fault are misleading.
+ */
 function expectsMoreRequests(
   { scenario }: Simulation,
   { window, waiting }: ShownOutcomes,

@@ -1,4 +1,10 @@
-/** The worker's inbox. Once a message needs code that is not here yet, all messages are queued until it has loaded. */
+/**
+ * Receives the run worker's messages, and downloads the code that they need.
+ *
+ * The worker starts with a small Raft-only engine, so that the first run starts quickly. The full
+ * engine, the built-in systems and the sandbox for user code are loaded when a message first needs
+ * them. During such a download all messages are queued, so that they are still handled in order.
+ */
 import {
   composeSimulation,
   interventionNeedsFullEngine,
@@ -18,27 +24,35 @@ type CreateSimulation = (run: Run) => Simulation;
 export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
   /** Loads the full engine. A failed load is retried when the next run needs the full engine. */
   readonly loadFullEngine: () => Promise<CreateSimulation>;
-  /** Loads and registers the built-in systems. Without it, they must be registered already. */
+  /**
+   * Loads and registers the built-in systems. If this function is omitted, the systems must already
+   * be registered.
+   */
   readonly loadSystems?: () => Promise<unknown>;
 }
 
 export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   let fullEngine: CreateSimulation | null = null;
   let { loadSystems } = ports;
-  /** The systems are a large download, which the playground's first run does without. */
+  /**
+   * Returns true if the message needs the built-in systems and they are not loaded yet. They are a
+   * large download, which the default Mumbai run does not need.
+   */
   const lacksSystems = (message: ToWorker): boolean =>
     loadSystems !== undefined &&
     message.type === 'load' &&
     message.checkpoint.run.scenario !== mumbai.name;
-  /** Messages queued while the engine's code is being fetched, or null if no fetch is in progress. */
+  /**
+   * The messages that are queued while code is being fetched, or null if no fetch is in progress.
+   */
   let waiting: ToWorker[] | null = null;
   const post = (message: FromWorker): void => ports.post(message, []);
 
   const handle = serve({
     ...ports,
     createSimulation: (run) => {
-      // Until the full engine has loaded, use the Raft-only one. It gives the same results but does not support every
-      // intervention.
+      // Until the full engine has loaded, use the Raft-only engine. It gives the same results but
+      // does not support every intervention.
       if (fullEngine) return fullEngine(run);
       const scenario = plainRaft(run);
       if (!scenario) throw new Error('this run needs more of the engine than is here');
@@ -47,8 +61,8 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   });
 
   const fetchFor = async (message: ToWorker): Promise<void> => {
-    const behind: ToWorker[] = [];
-    waiting = behind;
+    const queued: ToWorker[] = [];
+    waiting = queued;
     const { runId } = message;
     post({ type: 'fetching', runId });
     let failure: string | null = null;
@@ -63,7 +77,7 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     waiting = null;
     if (failure === null) handle(message);
     else post({ type: 'trouble', runId, why: 'notFetched', detail: failure });
-    for (const later of behind) take(later);
+    for (const later of queued) receive(later);
   };
 
   const fetchAhead = async (): Promise<void> => {
@@ -74,26 +88,26 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     }
   };
 
-  const take = (message: ToWorker): void => {
+  const receive = (message: ToWorker): void => {
     if (waiting) waiting.push(message);
     else if (
-      (!fullEngine && needsMore(message)) ||
+      (!fullEngine && messageNeedsFullEngine(message)) ||
       lacksSystems(message) ||
       (message.type === 'load' && needsSandbox(message))
     )
       void fetchFor(message);
     else {
-      if (!fullEngine && breaksSomething(message)) void fetchAhead();
+      if (!fullEngine && injectsFault(message)) void fetchAhead();
       handle(message);
     }
   };
-  return take;
+  return receive;
 }
 
-const breaksSomething = (message: ToWorker): boolean =>
+const injectsFault = (message: ToWorker): boolean =>
   message.type === 'intervene' && message.interventions.some(({ kind }) => kind !== 'invoke');
 
-function needsMore(message: ToWorker): boolean {
+function messageNeedsFullEngine(message: ToWorker): boolean {
   if (message.type === 'load') {
     // Check the undone interventions too, since the user can redo them.
     return (

@@ -1,4 +1,7 @@
-/** Some metrics need the run repeated with another mode or other settings. This file caches those reruns. */
+/**
+ * Caches the reruns that some metrics need. A rerun simulates the same run with another mode or
+ * other settings.
+ */
 import {
   isObserved,
   isOfOtherRun,
@@ -20,9 +23,10 @@ export class OtherRunCache {
    */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();
-    const keyOf = (one: Measurement): string => JSON.stringify(otherRun(one, simulation));
-    for (const one of readings.flatMap(measurementsIn).filter(isOfOtherRun))
-      wanted.set(keyOf(one), [...(wanted.get(keyOf(one)) ?? []), one]);
+    const keyOf = (measurement: Measurement): string =>
+      JSON.stringify(otherRun(measurement, simulation));
+    for (const measurement of readings.flatMap(measurementsIn).filter(isOfOtherRun))
+      wanted.set(keyOf(measurement), [...(wanted.get(keyOf(measurement)) ?? []), measurement]);
     const { now } = simulation;
     const runs = new Map<string, Simulation>();
     const simulations = new Map<Measurement, Simulation>();
@@ -32,10 +36,10 @@ export class OtherRunCache {
         return rest as Measurement;
       });
       const key = `${isObserved(own)} ${run}`;
-      const known = this.runs.get(key);
+      const cached = this.runs.get(key);
       const other =
-        known && known.now <= now
-          ? known
+        cached && cached.now <= now
+          ? cached
           : simulationFor(otherRun(measurements[0]!, simulation), own);
       runs.set(key, other);
       for (const measurement of measurements) simulations.set(measurement, other);
@@ -45,7 +49,8 @@ export class OtherRunCache {
       while (other.now < now) {
         const before = other.now;
         other.runUntil(Math.min(now, before + STRIDE));
-        // No progress means that the run has hit an engine limit.
+        // Stop if the simulation made no progress, which means that the run has hit an engine
+        // limit.
         if (other.now === before) break;
         if (other.now < now) yield;
       }

@@ -1,4 +1,11 @@
-/** Measures how stale a client's last seen value is. The simulator knows this; the client does not. */
+/**
+ * Measures for how long the value that a client last saw has been stale. Only the simulator can
+ * know this, not the client.
+ *
+ * A value is stale from the time when the first acknowledged write that it lacks completed, but not
+ * from before the client saw the value. For a CRDT, the data type decides whether a value lacks an
+ * update. For a register, the code follows each version's chain of ancestors.
+ */
 import { firstWhere, INITIAL } from '../../engine/internal.ts';
 import type {
   Key,
@@ -11,7 +18,10 @@ import type {
 import type { Focus } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** How long the value that a client last saw (`known`) has been stale. Null if it includes every acknowledged write. */
+/**
+ * Returns for how long the value that a client last saw (`known`) has been stale. Returns null if
+ * the value includes every acknowledged write.
+ */
 export function outOfDate(
   simulation: Simulation,
   focus: Pick<Focus, 'service' | 'key' | 'merges'>,
@@ -25,8 +35,8 @@ export function outOfDate(
 }
 
 /**
- * Finds the earliest acknowledged update that the CRDT value `known` lacks, and returns its completion time. Null if
- * the value lacks none.
+ * Finds the earliest acknowledged update that the CRDT value `known` lacks, and returns its
+ * completion time. Returns null if the value lacks none.
  */
 function notMergedSince(
   simulation: Simulation,
@@ -45,27 +55,34 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Skip a replica if the client's value includes its last update, which covers all its earlier ones. Testing each
-    // update separately would report an item that was added and then removed as missing.
-    .filter((made) => isMissed(made.at(-1)!))
-    .map((made) => firstOf(made, isMissed));
+    // Skip a replica if the client's value includes that replica's last update, which covers all
+    // its earlier updates. Testing each update separately would report an item that was added and
+    // then removed as missing.
+    .filter((updates) => isMissed(updates.at(-1)!))
+    .map((updates) => firstOf(updates, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
 }
 
 /**
- * Finds the first missed update by binary search. This works because each update includes the earlier ones, so once one
- * is missed, all later ones are too.
+ * Finds the first missed update by binary search. This works because each update includes the
+ * earlier updates, so all updates after a missed update are missed too.
  */
-function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
-  return all[firstWhere(0, all.length - 1, (at) => isMissed(all[at]!))]!;
+function firstOf<T>(all: readonly T[], isMissed: (update: T) => boolean): T {
+  return all[firstWhere(0, all.length - 1, (index) => isMissed(all[index]!))]!;
 }
 
 /**
- * For a version that a client knows, the first write that it misses among the ancestors of each later version. A busy
- * wallet's versions have thousands of ancestors, so a walk stops where an earlier one began.
+ * Caches the results of walking through ancestors. For each version that a client knows, this maps
+ * a later version to the completion time of the first write among that version's ancestors that the
+ * client lacks. A busy key's versions have thousands of ancestors, so each walk stops at the first
+ * cached version.
  */
 const firstMissed = new WeakMap<Simulation, Map<string, Map<VersionId, Micros>>>();
 
+/**
+ * Returns the completion time of the first acknowledged write that the version `known` lacks, or
+ * null if it lacks none.
+ */
 function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): Micros | null {
   const missed = missedBy(simulation, known, livingVersions(simulation, key));
   if (missed.length === 0) return null;
@@ -77,10 +94,16 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
   const firstIn = (version: VersionId): Micros => {
     const { chain, end } = chainOf(simulation, version, (at) => walked.has(at));
     let first = walked.get(end) ?? Infinity;
-    for (const one of chain)
-      if (one.outcome === 'ok' && one.op.f !== 'read' && one.op.key === key && !own.has(one))
-        first = Math.min(first, one.finishedAt);
-    // An open operation may yet be acknowledged, and name its own ancestor.
+    for (const operation of chain)
+      if (
+        operation.outcome === 'ok' &&
+        operation.op.f !== 'read' &&
+        operation.op.key === key &&
+        !own.has(operation)
+      )
+        first = Math.min(first, operation.finishedAt);
+    // Cache the result only if all these operations have finished. An unfinished operation may
+    // still be acknowledged, and its reply may name another ancestor.
     if (![...chain, ...own].some(({ outcome }) => outcome === null)) walked.set(version, first);
     return first;
   };
@@ -101,16 +124,16 @@ function chainOf(
   let end = version;
   while (!stopsAt(end) && !passed.has(end)) {
     passed.add(end);
-    const made = simulation.operation(end);
-    if (!made) break;
-    chain.push(made);
-    if (made.op.f === 'write' || !made.seen) {
+    const writer = simulation.operation(end);
+    if (!writer) break;
+    chain.push(writer);
+    if (writer.op.f === 'write' || !writer.seen) {
       const earlier = simulation.history.filter(
-        ({ finishedIndex }) => finishedIndex >= 0 && finishedIndex < made.invokedIndex,
+        ({ finishedIndex }) => finishedIndex >= 0 && finishedIndex < writer.invokedIndex,
       );
       return { chain: chain.concat(earlier), end };
     }
-    end = made.seen.id;
+    end = writer.seen.id;
   }
   return { chain, end };
 }

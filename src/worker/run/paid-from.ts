@@ -2,7 +2,11 @@ import type { Measures, OperationRecord, Simulation } from '../../engine/interna
 import type { Focus } from '../shared/focus.ts';
 import type { Group, RunSummary } from '../shared/summary-types.ts';
 
-/** Follows each side's latest write back through the payments made there in this partition, to the balance before them. */
+/**
+ * Returns the balance that each side of the current partition started from. It finds the side's
+ * latest write, and follows the payments made on that side back to the balance that the first
+ * payment read.
+ */
 export function paidFromOf(
   simulation: Simulation,
   { service, key, settings, isRegister }: Focus,

@@ -34,7 +34,10 @@ export class PanelSampler<T> {
     return this.takeSample(simulation);
   }
 
-  /** True if the panel needs no new sample for `now`: it is closed, or that time was already sampled. */
+  /**
+   * Returns true if the panel needs no new sample for `now`, because the panel is closed or that
+   * time was already sampled.
+   */
   isUpToDate(now: Micros): boolean {
     return !this.isOpen || this.sampledAt === now;
   }

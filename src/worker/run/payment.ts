@@ -1,4 +1,7 @@
-/** Follows the user's latest payment, for the stops on screen and for the caption. */
+/**
+ * Tracks the user's latest payment, for the caption and for the list of stages (stops) that the
+ * payment has reached.
+ */
 import { PaymentWatch, effectOf } from '../../engine/internal.ts';
 import type { Micros, OperationRecord, Simulation } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
@@ -39,6 +42,10 @@ function progressOf(simulation: Simulation, operation: OperationRecord): Payment
   };
 }
 
+/**
+ * Returns the progress of the user's latest payment, and what happened to a payment that got no
+ * reply.
+ */
 export function paymentOf(
   simulation: Simulation,
   { service, key, valueKind, isFlow, isBehindFlows }: Focus,
@@ -46,9 +53,11 @@ export function paymentOf(
   const { manualOperations } = simulation;
   const last = manualOperations.at(-1);
   if (!last || valueKind !== 'rupees' || isFlow || isBehindFlows) return {};
-  const isShown = (one: OperationRecord) =>
-    isPayment(one) && one.service === service && one.op.key === key;
-  const operation = manualOperations.findLast((one) => one.outcome === 'unknown' && isShown(one));
+  const isShown = (record: OperationRecord) =>
+    isPayment(record) && record.service === service && record.op.key === key;
+  const operation = manualOperations.findLast(
+    (record) => record.outcome === 'unknown' && isShown(record),
+  );
   const effect =
     operation && operation.finishedAt > last.invokedAt && effectOf(simulation, operation);
   return {
@@ -57,7 +66,11 @@ export function paymentOf(
   };
 }
 
-/** Where time must stand still for one who steps through the latest payment on screen. A timeout is a stop too. */
+/**
+ * Returns the next time at which playback must pause while the user steps through their latest
+ * payment. `shown` is the displayed simulation, and `ahead` is the look-ahead simulation. A timeout
+ * also counts as a stop.
+ */
 export function nextStopOf(shown: Simulation, ahead: Simulation): Pick<Lookahead, 'payment'> {
   const last = shown.manualOperations.at(-1);
   const later = last && isPayment(last) && ahead.operation(last.id);

@@ -1,3 +1,8 @@
+/**
+ * Builds the frame that the map draws for a simulation's current time: each replica's role and
+ * value, and the position of each message in flight.
+ */
+
 import { INITIAL, isRelayed, sidesOf, raftTiming } from '../../engine/internal.ts';
 import type {
   Flight,
@@ -15,10 +20,16 @@ import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.t
 import { focusOf } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** How long a cross on the map marks a dropped message. Uses simulated time, so seeks are reproducible. */
-const CROSS_STAYS: Micros = 1_500_000;
-/** How long a cross marks a dropped background message, such as a heartbeat. Short, so that crosses do not pile up. */
-const BACKGROUND_CROSS_STAYS: Micros = 300_000;
+/**
+ * How long a cross on the map marks a dropped message. The duration is in simulated time, so that a
+ * seek shows the same crosses as playback.
+ */
+const CROSS_DURATION: Micros = 1_500_000;
+/**
+ * How long a cross marks a dropped background message, such as a heartbeat. The duration is short,
+ * so that crosses do not pile up.
+ */
+const BACKGROUND_CROSS_DURATION: Micros = 300_000;
 
 export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
 
@@ -36,11 +47,11 @@ export function servesUserOperation(
 }
 
 /** The kinds of message that carry a reply towards the client, as opposed to replication traffic. */
-const OWN_KINDS: ReadonlySet<string> = new Set(['reply', 'forward-reply', 'not-leader']);
+const REPLY_KINDS: ReadonlySet<string> = new Set(['reply', 'forward-reply', 'not-leader']);
 
-function weightOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>): Weight {
+function prominenceOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>): Weight {
   if (servesUserOperation(flight, userOps)) {
-    return flight.messageClass === 'request' || OWN_KINDS.has(flight.kind) ? 'hero' : 'related';
+    return flight.messageClass === 'request' || REPLY_KINDS.has(flight.kind) ? 'hero' : 'related';
   }
   return flight.messageClass === 'vote' ? 'related' : 'background';
 }
@@ -50,7 +61,10 @@ function legAt(route: readonly Leg[], now: Micros): Leg | undefined {
   return route.find((leg) => now < leg.exit) ?? route.at(-1);
 }
 
-/** Returns a message's progress along one leg of its route, in thousandths; 0 before the leg begins. */
+/**
+ * Returns a message's progress along one leg of its route, in thousandths. The progress is 0 before
+ * the leg begins.
+ */
 function progress(leg: Leg, now: Micros): number {
   if (now <= leg.enter) return 0;
   if (now >= leg.exit) return 1000;
@@ -86,9 +100,10 @@ function flightFrame(
 ): FlightFrame | null {
   // A `sentAt` in the future means that the message was lost and awaits retransmission, so do not draw it yet.
   if (flight.sentAt > now) return null;
-  const prominence = weightOf(flight, userOps);
+  const prominence = prominenceOf(flight, userOps);
   const { death } = flight;
-  if (death && prominence === 'background' && now - death.at > BACKGROUND_CROSS_STAYS) return null;
+  if (death && prominence === 'background' && now - death.at > BACKGROUND_CROSS_DURATION)
+    return null;
   const position = positionOf(flight, now);
   if (!position) return null;
   return {
@@ -106,29 +121,32 @@ function flightFrame(
   };
 }
 
-type Misses = (value: Value, host: number) => boolean;
+type IsStale = (value: Value, host: number) => boolean;
 
-/** Background writes younger than this do not mark a replica as stale, or ordinary replication lag would flicker. */
+/**
+ * Background writes that are more recent than this do not make a replica count as stale. Otherwise
+ * ordinary replication lag would make the stale marks flicker.
+ */
 const USUAL_LAG: Micros = 400_000;
 
-function missingVersions(simulation: Simulation, key: Key): Misses {
+function missingVersions(simulation: Simulation, key: Key): IsStale {
   const living = livingVersions(simulation, key).map((version) => {
-    let made = simulation.operation(version);
-    while (made?.seen && !made.byHand && made.finishedAt > simulation.now - USUAL_LAG)
-      made = simulation.operation(made.seen.id);
-    return made?.id ?? INITIAL;
+    let write = simulation.operation(version);
+    while (write?.seen && !write.byHand && write.finishedAt > simulation.now - USUAL_LAG)
+      write = simulation.operation(write.seen.id);
+    return write?.id ?? INITIAL;
   });
   const due = living.filter((version) => version !== INITIAL);
   return ({ id }) => missedBy(simulation, id, due).length > 0;
 }
 
 /** Caches the results of `isLacking` across frames, because the check is slow for long texts. */
-const known = new WeakMap<Value, WeakMap<Value, boolean>>();
+const lackingCache = new WeakMap<Value, WeakMap<Value, boolean>>();
 
 function isLacking(value: Value, other: Value, lacks: (value: Value, other: Value) => boolean) {
   if (value.mark === other.mark && value.id === other.id) return false;
-  const others = known.get(value) ?? new WeakMap<Value, boolean>();
-  known.set(value, others);
+  const others = lackingCache.get(value) ?? new WeakMap<Value, boolean>();
+  lackingCache.set(value, others);
   const result = others.get(other) ?? lacks(value, other);
   others.set(other, result);
   return result;
@@ -138,7 +156,7 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
  * Returns a function that tests whether a CRDT replica is stale, meaning that it lacks an update held across a
  * partition. Updates missing within its own side are ignored, since some are always in flight.
  */
-function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
+function missingMerged(simulation: Simulation, scenario: Scenario): IsStale {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);
   if (cut.length === 0) return () => false;
   const { service, key } = focusOf(scenario);
@@ -149,7 +167,8 @@ function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   );
   const sideOf = (host: number): number =>
     sides.findIndex(({ hosts }) => hosts.includes(scenario.hosts[host]!.id));
-  // Another service may hold its own share under the same key.
+  // Compare only the displayed service's replicas. Another service may hold its own part of the
+  // value under the same key.
   const shown = Object.keys(scenario.services).indexOf(service);
   const peers = simulation.replicas.filter((replica) => replica.service === shown);
   const replicaValues = peers.map(({ slot, host }) => ({
@@ -163,7 +182,10 @@ function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
     );
 }
 
-/** A heartbeat is overdue after this many intervals. One alone is often exceeded by jitter. */
+/**
+ * The number of heartbeat intervals after which a heartbeat is overdue. Jitter alone often exceeds
+ * a single interval.
+ */
 const OVERDUE_AFTER = 2;
 
 const NO_TIMEOUT = { timeoutLeft: null, isOverdue: false };
@@ -181,7 +203,8 @@ function electionTimeoutOf(
   if (!timer) return NO_TIMEOUT;
   const waited = simulation.now - timer.setAt;
   const length = timer.deadline - timer.setAt;
-  // The heartbeat of a user's protocol is unknown.
+  // The heartbeat interval of a user's protocol is unknown, so use a fraction of its election
+  // timeout instead.
   const usualWait = ownName === undefined ? OVERDUE_AFTER * heartbeat : 0.6 * length;
   return {
     timeoutLeft: Math.round(1000 * (1 - waited / length)),
@@ -197,16 +220,17 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
   const misses = merges ? missingMerged(simulation, scenario) : missingVersions(simulation, key);
   const replicaHosts = new Set(simulation.replicaHosts(service, key));
   return simulation.replicas.map(({ slot, host, up, paused, protocol, service: own }) => {
-    const isKeeper = replicaHosts.has(hosts[host]!.id);
-    const value = isKeeper ? simulation.held(slot, key) : simulation.hinted(slot, key);
+    const isReplica = replicaHosts.has(hosts[host]!.id);
+    const value = isReplica ? simulation.held(slot, key) : simulation.hinted(slot, key);
     const facts = simulation.facts(slot);
     const role = facts?.role ?? 'member';
     return {
       up,
       paused,
       role,
-      // Report only a leader's term. A candidate's term rises with every election, which would keep re-rendering the
-      // map's labels. A user's Raft, which the engine does not know as a log, shows every term.
+      // Report only a leader's term. A candidate's term rises with every election, which would keep
+      // re-rendering the map's labels. The exception is a Raft written by the user, which the
+      // engine classifies as `versions` and whose replicas all show their terms.
       term: facts && (role === 'leader' || protocol.agreesBy === 'versions') ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),
@@ -223,7 +247,7 @@ export function takePicture(
 ): Frame {
   const userOps = userOperationMap(simulation);
   const flights: FlightFrame[] = [];
-  for (const flight of simulation.flights(CROSS_STAYS)) {
+  for (const flight of simulation.flights(CROSS_DURATION)) {
     const drawn = flightFrame(flight, simulation, userOps);
     if (drawn) flights.push(drawn);
   }

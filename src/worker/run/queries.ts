@@ -1,4 +1,12 @@
-/** Answers the timeline's queries (event counts, next or previous event, branch comparison) in time slices. */
+/**
+ * Answers the page's queries about a run: event counts, the next or previous event, metrics, and
+ * comparisons with a branch.
+ *
+ * A query may need a lot of simulation, so each query is a generator that runs in short time slices
+ * between frames. Queries work on clones or only read, so they never change the displayed
+ * simulation. A newer query replaces a pending query of the same kind, and an intervention cancels
+ * all pending queries.
+ */
 import '../../entries/systems.ts';
 import { MechanismReader, casesOf, evaluate, listRequests } from '../../engine/internal.ts';
 import type {
@@ -25,13 +33,13 @@ import type { HostPorts } from './run-host.ts';
 import { EventTimeIndex, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
 
 /** The search for the next event simulates at most this far past what has been played. */
-const SEARCHED: Micros = 60_000_000;
+const MAX_SEARCH_TIME: Micros = 60_000_000;
 /** When looking for the next event to step to, the search simulates ahead in chunks of this length. */
-const LOOK_EVERY: Micros = 250_000;
-/** While simulating another timeline branch to compare with, the worker yields this often (real ms). */
-const HALT_MS = 4;
+const SEARCH_CHUNK: Micros = 250_000;
+/** The wall time for which a query simulates before it yields, in milliseconds. */
+const YIELD_EVERY_MS = 4;
 
-type Report = (found: RunQueryResult) => void;
+type Report = (result: RunQueryResult) => void;
 /** A job that yields wherever it can be suspended or abandoned. */
 type Work = Generator<undefined, void, undefined>;
 interface Job {
@@ -41,9 +49,13 @@ interface Job {
 type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery } | MechanismQuery;
 type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
 
-/** Lists and writes are of the frame on screen. They are asked for often, which must not cost a replay each time. */
-const isOfFrame = (one: Wanted): boolean =>
-  'requestsOf' in one || ('mechanism' in one && one.columns !== undefined);
+/**
+ * Returns true for a request that can be answered from the displayed simulation: a list of
+ * requests, or the grid of writes. These are requested often, so they must not need a replay each
+ * time.
+ */
+const isOfFrame = (request: Wanted): boolean =>
+  'requestsOf' in request || ('mechanism' in request && request.columns !== undefined);
 
 /** Returns a string of all replicas' current versions of the displayed key, for comparison. */
 function versionsIn(simulation: Simulation): string {
@@ -52,14 +64,23 @@ function versionsIn(simulation: Simulation): string {
 }
 
 export class QueryRunner {
-  /** Loaded with the queries, which the playground has by the time that anybody asks for a replay. */
+  /**
+   * Exposes `ReplayRunner` through this lazy-loaded module. The playground has already loaded the
+   * module by the time the user asks for a replay.
+   */
   static readonly Replays = ReplayRunner;
   private readonly host: RunHost;
   private readonly ports: HostPorts;
   private readonly report: Report;
-  /** At most one job per kind: a newer query replaces the previous one. */
+  /**
+   * The pending jobs, at most one per kind of query. A newer query replaces the previous query of
+   * its kind.
+   */
   private readonly jobs = new Map<RunQuery['kind'], Job>();
-  /** The branch last compared with this run. Its simulation is kept, as the next query probably concerns it too. */
+  /**
+   * The branch that was last compared with this run. Its simulation is kept, as the next query
+   * probably concerns the same branch.
+   */
   private comparedBranch: { readonly branch: number; readonly host: RunHost } | null = null;
   /** Cached event times for the timeline's histogram, which is requested repeatedly during playback. */
   private eventTimesCache: {
@@ -81,7 +102,7 @@ export class QueryRunner {
     else this.jobs.set(query.kind, { run: this.host.checkpoint.run, work: this.answer(query) });
   }
 
-  /** Works on the pending queries for about `budgetMs`. Returns false when none is left. */
+  /** Works on the pending queries for about `budgetMs`. Returns false when no query is left. */
   work(budgetMs: number): boolean {
     const { run } = this.host.checkpoint;
     for (const [kind, job] of this.jobs) {
@@ -90,7 +111,8 @@ export class QueryRunner {
         // Drop the job if an intervention has changed the run; the page will ask again.
         more = job.run === run && this.resumeJob(job.work, budgetMs / this.jobs.size);
       } catch (error) {
-        // An error in the run being compared must not stop the run on screen.
+        // Report the failure instead of throwing, so that an error in a compared branch does not
+        // stop the run on screen.
         this.comparedBranch = null;
         this.report({ kind: 'failed', queryKind: kind, detail: String(error) });
       }
@@ -144,7 +166,7 @@ export class QueryRunner {
     const { host } = this;
     const { playedUntil } = host.checkpoint;
     while (host.lookaheadSimulation.now < playedUntil) {
-      host.simulateAhead(HALT_MS);
+      host.simulateAhead(YIELD_EVERY_MS);
       yield;
     }
     const metrics = measureMetrics(host.simulationAt(playedUntil), host.focusedScenario);
@@ -160,7 +182,7 @@ export class QueryRunner {
         !('casesOf' in request || 'requestsOf' in request || 'mechanism' in request),
     );
     const replayed = requests.every(isOfFrame) ? undefined : host.simulationAt(at);
-    const under = replayed && (yield* this.otherRuns.catchUp(ofValues, replayed));
+    const otherRuns = replayed && (yield* this.otherRuns.catchUp(ofValues, replayed));
     const { displayed, focusedScenario } = host;
     const simulation = replayed ?? displayed;
     const values: Record<string, number | null> = {};
@@ -171,7 +193,8 @@ export class QueryRunner {
       const request = requests[i]!;
       if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
       else if ('mechanism' in request) {
-        // The previous scenario's view may ask once more before it is unmounted.
+        // Ignore a request for an unknown key. The previous scenario's component may send one more
+        // request before it unmounts.
         if (simulation.scenario.services[request.service]?.initial[request.key] !== undefined)
           mechanisms[json] = this.mechanismReader.read(simulation, request);
       } else if ('requestsOf' in request) {
@@ -180,7 +203,7 @@ export class QueryRunner {
           request.requestsOf,
           scopeOf(displayed, focusedScenario),
         );
-      } else values[json] = evaluate(request, simulation, under).value;
+      } else values[json] = evaluate(request, simulation, otherRuns).value;
     }
     this.report({ kind, time, values, cases, requests: lists, mechanisms });
   }
@@ -195,7 +218,7 @@ export class QueryRunner {
   private *findStep(query: Of<'step'>): Work {
     const { stride, from } = query;
     const { host } = this;
-    const end = host.checkpoint.playedUntil + SEARCHED;
+    const end = host.checkpoint.playedUntil + MAX_SEARCH_TIME;
     const reader = new StepReader();
     const known = nextStep(reader.read(host.lookaheadSimulation)[stride], from, 1);
     if (known !== null) {
@@ -205,7 +228,7 @@ export class QueryRunner {
     const ahead = host.lookaheadSimulation.clone();
     while (ahead.now < end) {
       const before = ahead.clone();
-      yield* this.simulateTo(ahead, Math.min(end, ahead.now + LOOK_EVERY));
+      yield* this.simulateTo(ahead, Math.min(end, ahead.now + SEARCH_CHUNK));
       const at = nextStep(reader.read(ahead)[stride], from, 1);
       if (at !== null) {
         yield* this.simulateTo(before, at);
@@ -227,12 +250,12 @@ export class QueryRunner {
     from: Micros,
     ahead: Simulation,
   ): Generator<undefined, Micros, undefined> {
-    const rests = this.host.simulationAt(from);
+    const replay = this.host.simulationAt(from);
     const last = versionsIn(ahead);
-    while (rests.now < ahead.now && versionsIn(rests) !== last) {
-      yield* this.simulateTo(rests, Math.min(ahead.now, rests.now + STRIDE));
+    while (replay.now < ahead.now && versionsIn(replay) !== last) {
+      yield* this.simulateTo(replay, Math.min(ahead.now, replay.now + STRIDE));
     }
-    return rests.now;
+    return replay.now;
   }
 
   private *simulateTo(simulation: Simulation, time: Micros): Work {
@@ -243,12 +266,12 @@ export class QueryRunner {
   }
 
   /**
-   * Answers a `step` query with the log lines of the event at time `at`. The simulation (`there`) must already have
+   * Answers a `step` query with the log lines of the event at time `at`. The simulation (`simulation`) must already have
    * reached that time.
    */
-  private reportStep(query: Of<'step'>, at: Micros, there: Simulation): void {
+  private reportStep(query: Of<'step'>, at: Micros, simulation: Simulation): void {
     const { kind, requestId, stride, direction } = query;
-    const lines = there.chronicle.filter(({ last }) => last === at);
+    const lines = simulation.chronicle.filter(({ last }) => last === at);
     this.report({ kind, requestId, stride, direction, at, lines, fallbackTime: null });
   }
 
@@ -270,11 +293,11 @@ export class QueryRunner {
       };
     }
     const { host } = this.comparedBranch;
-    while (host.simulateTowards(time, HALT_MS) < time) yield;
+    while (host.simulateTowards(time, YIELD_EVERY_MS) < time) yield;
     const { lookaheadSimulation } = this.host;
-    const here =
+    const current =
       time <= lookaheadSimulation.now ? this.host.simulationAt(time) : lookaheadSimulation.clone();
-    yield* this.simulateTo(here, time);
-    this.report({ kind, branch, time, ...differences(here, host.simulationAt(time)) });
+    yield* this.simulateTo(current, time);
+    this.report({ kind, branch, time, ...differences(current, host.simulationAt(time)) });
   }
 }

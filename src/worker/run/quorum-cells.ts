@@ -1,4 +1,7 @@
-/** Measures the user's run under each R and W, as the dashboard would. */
+/**
+ * Replays the user's run with each combination of R and W, and measures each replay as the
+ * dashboard would. Each combination gives one cell of a grid.
+ */
 import { Replayer, beforeFaults, replayRows } from '../../engine/internal.ts';
 import type { Availability, Micros, Run, Simulation, Replay } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
@@ -14,11 +17,14 @@ export interface QuorumCellsInput {
   readonly until: Micros;
 }
 
-/** The working hosts that have the quorums for a read, and those that have them for a payment. */
+/**
+ * The running hosts that can reach the quorum for a read, and the running hosts that can reach the
+ * quorums for a payment.
+ */
 interface Served {
   readonly readers: readonly string[];
   readonly payers: readonly string[];
-  /** How many hosts are working, with a quorum or without. */
+  /** The number of running hosts, whether or not they can reach a quorum. */
   readonly workingCount: number;
 }
 
@@ -26,14 +32,17 @@ export interface QuorumCell extends Pick<
   ShownOutcomes,
   'window' | 'verdict' | 'agreed' | 'anomalies' | 'staleRead' | 'lostWrite' | 'down' | 'overdue'
 > {
-  /** The kinds of the latest fault, even if the figures are those of the whole run. */
+  /** The kinds of fault in the latest fault window, even if the metrics cover the whole run. */
   readonly faults: ShownOutcomes['window']['faults'];
   readonly reads: Availability;
   readonly payments: Availability;
   readonly medians: Figures['medians']['outcomes'];
-  /** At the end of a fault's window. Null without one, or if its faults ended by themselves. */
+  /**
+   * Which hosts could serve requests at the end of the fault's time window. The value is null if
+   * there is no such window, or if its faults ended without a repair.
+   */
   readonly served: Served | null;
-  /** The sides at that time. */
+  /** The sides of the partition at the end of the measured time window. */
   readonly sides: readonly { readonly name: string; readonly hosts: readonly string[] }[];
 }
 

@@ -1,16 +1,28 @@
-/** Who is up, and who hears whom. */
+/**
+ * Works out which hosts are running, and which hosts can exchange messages under the current
+ * faults.
+ */
 import { siteComponents } from '../../engine/internal.ts';
 import type { Simulation } from '../../engine/internal.ts';
 
 export interface Reach {
   /** The hosts that have crashed or are paused. */
   readonly down: readonly string[];
-  /** By site index. Sites that cables still join have the same number. */
+  /**
+   * The number of each site's side of the partition, by site index. Sites that are still connected
+   * have the same number.
+   */
   readonly sideOfSite: readonly number[];
   readonly sideOf: (host: string) => number;
-  /** Those of `among` that are up and whose messages reach `host`, itself included. */
+  /**
+   * Returns the hosts in `among` that are running and whose messages reach `host`, including `host`
+   * itself.
+   */
   readonly heardBy: (host: string, among: readonly string[]) => string[];
-  /** Those of `heardBy` that also hear `host`. A quorum takes a round trip. */
+  /**
+   * Returns the hosts in `among` that can exchange messages with `host` in both directions. Only
+   * these count towards a quorum, which needs a round trip.
+   */
   readonly peersOf: (host: string, among: readonly string[]) => string[];
 }
 

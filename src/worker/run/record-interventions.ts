@@ -1,4 +1,8 @@
-/** Adds the user's interventions to a copy of the run, each with what it means: the leader, or a stop of a payment. */
+/**
+ * Adds the user's interventions to a clone of the simulation. Each intervention is recorded with
+ * its intent, such as "crash the leader" or "at this stage of the payment", so that a replay with
+ * other settings can target the equivalent host and time.
+ */
 import {
   LIMITS,
   advanceSimulation,
@@ -13,19 +17,28 @@ export interface RunOnScreen {
   readonly displayed: Simulation;
   /** All of the run's interventions, including those after the playhead. */
   readonly listed: readonly Intervention[];
-  /** The service on display, whose leader a fault may mean. */
+  /**
+   * The displayed service. If a fault hits this service's leader, the fault is recorded as
+   * targeting the leader.
+   */
   readonly service: string;
   readonly latestSimulationAt: (time: Micros) => Simulation;
 }
 
-/** Adds interventions that have no effect in this run, once a requested one has had one. */
+/**
+ * Returns extra interventions to record although they have no effect in this run. It is called only
+ * if a requested intervention did have an effect.
+ */
 export type FollowUp = (changed: Simulation) => readonly UntimedIntervention[];
 
 type Recorded =
   | { readonly refusal: Refusal }
   | { readonly changed: Simulation; readonly alikeUntil: Micros };
 
-/** Schedules `requested` one microsecond after `now`, in place of whatever was listed later. */
+/**
+ * Schedules `requested` one microsecond after `now`, and discards any later interventions. Returns
+ * the changed simulation and the time up to which it matches the old simulation, or a refusal.
+ */
 export function recordInterventions(
   { displayed, listed, service, latestSimulationAt }: RunOnScreen,
   now: Micros,
@@ -53,15 +66,20 @@ export function recordInterventions(
 }
 
 /**
- * The interventions that have been played, for a new one to follow. The list must stay in order of time, so those that
- * struck before their listed time take the time that they have in this run.
+ * Returns the interventions that have already taken effect, to which a new intervention can be
+ * appended. The list must stay sorted by time. So an intervention that took effect earlier than its
+ * recorded time is given the time at which it did take effect.
  */
 function interventionsSoFar({ run, played, resolution, now }: Simulation): Intervention[] {
   const resolved = played.interventions.length - resolution.transfers.length;
-  const timeOf = (one: Intervention, index: number) => asPlayed(one, index, resolution).at;
+  const timeOf = (intervention: Intervention, index: number) =>
+    asPlayed(intervention, index, resolution).at;
   const past = run.interventions
     .slice(0, resolved)
     .filter((intervention, i) => timeOf(intervention, i) <= now);
   if (past.every(({ at }) => at <= now)) return past;
-  return past.map((one, index) => ({ ...one, at: Math.min(one.at, timeOf(one, index)) }));
+  return past.map((intervention, index) => ({
+    ...intervention,
+    at: Math.min(intervention.at, timeOf(intervention, index)),
+  }));
 }

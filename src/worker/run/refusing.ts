@@ -6,7 +6,10 @@ import { hasVoterMajority, enabledBugs } from '../shared/groups.ts';
 import type { Situation } from '../shared/situation.ts';
 import type { Reach } from './reach.ts';
 
-/** Returns a function that says what a host can serve with the help of `helpers`. */
+/**
+ * Returns a function that computes whether `host` can serve reads and writes when it can reach only
+ * the hosts in `helpers`.
+ */
 function abilitiesIn(simulation: Simulation, { service, key, settings }: Focus, reach: Reach) {
   const { hosts } = settings;
   const index = Object.keys(simulation.scenario.services).indexOf(service);
@@ -22,7 +25,8 @@ function abilitiesIn(simulation: Simulation, { service, key, settings }: Focus, 
   return (host: string, helpers: readonly string[]): ReadWriteAbility => {
     const abilities = simulation.abilities(service, key, helpers);
     if (abilities) return abilities[helpers.indexOf(host)]!;
-    // A follower needs only the leader. While its side has none, whoever can win will do.
+    // A Raft replica can serve requests if it reaches the leader. If its side of the partition has
+    // no leader yet, reaching any host that could win an election is enough.
     const isLed = leaders.some((leader) => reach.sideOf(leader) === reach.sideOf(host));
     const write = (isLed ? leaders : electable).some((leader) => helpers.includes(leader));
     return { write, read: write || (localReads !== null && localReads[slotOf(host)] !== null) };
@@ -40,18 +44,22 @@ export function refusingIn(
   const refusedByHost: Record<string, 'all' | 'writes'> = {};
   for (const { state, host, service } of simulation.replicas)
     if (service === index && ruleOf(state)?.refuse) refusedByHost[scenario.hosts[host]!.id] = 'all';
-  const isWhole = hosts.every((host) => reach.heardBy(host, hosts).length === hosts.length);
-  // An injected bug may let a replica reply without a quorum.
-  if (isWhole || enabledBugs(scenario).length > 0)
+  const isFullyConnected = hosts.every(
+    (host) => reach.heardBy(host, hosts).length === hosts.length,
+  );
+  // Predict no quorum failures if all hosts are connected, or if a bug is injected. A bug may let a
+  // replica reply without a quorum.
+  if (isFullyConnected || enabledBugs(scenario).length > 0)
     return Object.keys(refusedByHost).length > 0 ? { refusedByHost } : {};
   const abilityOf = abilitiesIn(simulation, focus, reach);
   const unansweredByHost: Record<string, 'timesOut'> = {};
-  for (const host of hosts.filter((one) => !reach.down.includes(one))) {
+  for (const host of hosts.filter((candidate) => !reach.down.includes(candidate))) {
     const { read, write } = abilityOf(host, reach.peersOf(host, hosts));
     // A payment reads before it writes, so without a read quorum everything is refused.
     if (!read) refusedByHost[host] = 'all';
     else if (!write) refusedByHost[host] ??= 'writes';
-    // A replica cannot know that its own messages are lost, so it tries, and its client waits.
+    // A replica that receives messages but whose own messages are lost cannot detect the fault. It
+    // keeps trying, so its client times out instead of being refused.
     if (!read && abilityOf(host, reach.heardBy(host, hosts)).read)
       unansweredByHost[host] = 'timesOut';
   }

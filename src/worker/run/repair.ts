@@ -1,4 +1,7 @@
-/** Tells the map what became of each side's writes when the latest partition was repaired. */
+/**
+ * Reports how many of each side's writes were lost when the latest partition was repaired, for
+ * display on the map.
+ */
 import { lostWritesIn } from '../../engine/internal.ts';
 import type { Measures, Micros, Scenario, Simulation } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
@@ -6,9 +9,9 @@ import { groupsIn } from '../shared/groups.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 import { scopeOf } from './run-figures.ts';
 
-/** How long the map goes on showing a repaired partition's sides. */
-const STAYS: Micros = 15_000_000;
-const EXAMPLES = 3;
+/** How long the map keeps showing a partition's sides after the repair. */
+const DISPLAY_DURATION: Micros = 15_000_000;
+const MAX_EXAMPLES = 3;
 
 export function repairedSidesOf(
   simulation: Simulation,
@@ -18,7 +21,7 @@ export function repairedSidesOf(
 ): Pick<RunSummary, 'recentRepair'> {
   const partition = periods.findLast(({ sides }) => sides.length > 1);
   const until = partition?.until ?? -Infinity;
-  if (!partition || until < window.since || simulation.now > until + STAYS) return {};
+  if (!partition || until < window.since || simulation.now > until + DISPLAY_DURATION) return {};
   const { service, settings } = focusOf(scenario);
   const cut = partition.cut.map((fibre) => scenario.fibres[fibre]!.id);
   const lost = lostWritesIn(simulation, window, scopeOf(simulation, scenario).keySubset)
@@ -26,7 +29,7 @@ export function repairedSidesOf(
     .sort((a, b) => Number(b.byHand) - Number(a.byHand) || a.invokedAt - b.invokedAt);
   const sides = groupsIn(simulation, cut, scenario).map((group) => {
     const own = lost.filter(({ replica }) => group.hosts.includes(settings.hosts[replica]!));
-    return { ...group, lostWriteCount: own.length, exampleWrites: own.slice(0, EXAMPLES) };
+    return { ...group, lostWriteCount: own.length, exampleWrites: own.slice(0, MAX_EXAMPLES) };
   });
   return sides.length > 1 ? { recentRepair: { cut, sides } } : {};
 }

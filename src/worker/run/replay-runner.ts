@@ -1,6 +1,7 @@
 /**
- * Runs the replays of "What if?" and of a story between a run's frames. A worker of their own would take a second to
- * load and compile the engine, which this one has already done.
+ * Runs replay tasks inside the run's own worker, in time slices between frames. The "What if?"
+ * panel and a run's narrated story use these tasks. A separate worker would need about a second to
+ * load and compile the engine, which this worker has already done.
  */
 import { Replayer, createSafeguardMeasurer, taskReplies } from '../../engine/internal.ts';
 import type { ReplayUpdate, TaskReply, TaskRequest } from '../../engine/internal.ts';
@@ -22,7 +23,10 @@ export type ReplayTasks = ReturnType<typeof createReplayTasks>;
 const PROGRESS_EVERY_MS = 400;
 
 export class ReplayRunner {
-  /** The replayer keeps their simulations, to go on from them when the playhead has moved. */
+  /**
+   * The tasks share one replayer, which caches their simulations so that they can continue when the
+   * playhead has moved.
+   */
   private readonly tasks = createReplayTasks(new Replayer());
   private readonly wallMs: () => number;
   private readonly report: (reply: TaskReply) => void;

@@ -1,4 +1,4 @@
-/** Takes the figures of the data on display from a simulation. */
+/** Computes the dashboard's metrics for the displayed service and key from a simulation. */
 import {
   breaches,
   countLive,
@@ -11,15 +11,23 @@ import { metricsFrom, shownPeriods } from '../shared/metrics.ts';
 import type { Figures, Metrics } from '../shared/metrics.ts';
 import { soldOf } from '../shared/sold.ts';
 
-/** The engine goes on counting only while it is given the same `part` object. */
+/**
+ * Caches the key filter for each scenario's services. The engine counts incrementally only as long
+ * as it receives the same filter object.
+ */
 const parts = new WeakMap<
   Scenario['services'],
   { name: string; part: OutcomeScope['keySubset'] }
 >();
 
-/** Elsewhere several faults in a row are one incident, whose story quotes its totals. */
+/**
+ * The scenarios whose measured time window restarts when the sides of a partition change. In other
+ * scenarios, several faults in a row count as one incident, because the narration quotes the
+ * incident's totals.
+ */
 const FREE_PLAY = new Set(['mumbai', 'india', 'india-five-cities']);
 
+/** Returns the keys and the time window that the metrics cover. */
 export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScope {
   const { services, shown } = scenario;
   const { service, key } = focusOf(scenario);
@@ -33,7 +41,11 @@ export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScop
   };
 }
 
-/** Leaves out violations, which the window's verdict covers, and convergence, which is due only at a run's end. */
+/**
+ * Returns true if the run breaks one of the scenario's invariants. Ignores linearizability
+ * violations, which are reported separately, and convergence, which is required only at the end of
+ * a run.
+ */
 function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
   return (simulation.scenario.invariants ?? []).some(
     ({ name }) => breaches(name, { ...measures, violations: [] }, false) > 0,
@@ -45,7 +57,7 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
   const { outcomes, wholeRun, ...ofRun } = countOutcomes(simulation, scope);
   const { service, key } = focusOf(scenario);
   const periods = shownPeriods(scenario, measures.periods);
-  // Give each side the order and the pattern that it had on the map.
+  // Give each side the same order and colour as it had on the map.
   const partition = periods.findLast(
     ({ since, sides }) =>
       since < (outcomes.window.until ?? Infinity) &&
@@ -70,7 +82,10 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
   };
 }
 
-/** Like `metricsOf`, but computed directly from a simulation. `scenario` says which service and key to measure. */
+/**
+ * Returns the same metrics as `metricsOf`, but computed directly from a simulation. `scenario`
+ * selects the service and key to measure.
+ */
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
   const measures = simulation.measures(measuredPart(scenario));
   const stockSales = soldOf(scenario, () => simulation.history);

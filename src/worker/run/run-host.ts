@@ -1,6 +1,15 @@
 /**
- * Simulates one run, produces its animation frames and records the user's interventions. One simulation is
- * displayed, while a second runs ahead to save keyframes. Has no messaging or clock, so it also runs in Node.
+ * Simulates one run inside the worker, produces its frames, and records the user's interventions.
+ * It has no messaging and no clock of its own, so it also runs in Node.
+ *
+ * There are two simulations. The look-ahead simulation runs a few seconds ahead of the playhead. It
+ * saves keyframes (clones of itself) and notes upcoming events. The displayed simulation is at the
+ * playhead. To show an earlier time, it is replaced by a clone of a keyframe, and simulated forward
+ * from there.
+ *
+ * This works because the simulation is deterministic: both simulations and all keyframes are states
+ * of the same run. So whenever the interventions change, every keyframe after the first difference
+ * must be dropped, and the look-ahead simulation must restart from a state before that difference.
  */
 import {
   ProtocolError,
@@ -16,10 +25,9 @@ import type { Intervention, Micros, Run, Scenario, Simulation } from '../../engi
 import { AHEAD } from '../shared/messages.ts';
 import { endedBy, saveBranch } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
+import { FrameAttachments } from './frame-attachments.ts';
 import { Horizon } from './horizon.ts';
-import { takeInspection } from './inspection.ts';
 import { Keyframes } from './keyframes.ts';
-import { PanelSampler } from './panel-sampler.ts';
 import { focusOf, withFocus } from '../shared/focus.ts';
 import { nextStopOf } from './payment.ts';
 import { recordInterventions } from './record-interventions.ts';
@@ -40,26 +48,32 @@ import { lastUndoGroup } from '../shared/undo-group.ts';
 
 export interface HostPorts {
   readonly createSimulation: (run: Run) => Simulation;
-  /** Wall time in milliseconds, for budgets and pacing only. */
+  /**
+   * Returns the wall time in milliseconds. It is used only for time budgets and throttling, and
+   * never affects the simulation.
+   */
   readonly wallMs: () => number;
 }
 
-/** Step size for simulating ahead. Shorter than any network hop, so that every message is seen in flight. */
+/**
+ * The step size for simulating ahead. It is shorter than any network hop, so that every message is
+ * observed in flight.
+ */
 export const STRIDE: Micros = 5_000;
 /** The worker simulates this far past the playhead at full priority, in case playback speeds up. */
-const SOON: Micros = 1_000_000;
+const URGENT_LOOKAHEAD: Micros = 1_000_000;
 /**
- * The fraction of its time that the worker spends simulating once it is far enough ahead of playback (`SOON`). The rest
+ * The fraction of its time that the worker spends simulating once it is far enough ahead of playback (`URGENT_LOOKAHEAD`). The rest
  * is left for rendering and side-by-side runs.
  */
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
-const WORTH_A_CLONE: Micros = 500_000;
+const MIN_SEEK_FOR_CLONE: Micros = 500_000;
 /**
  * After this many new operations, the displayed simulation is replaced by a clone of a newer keyframe. That saves
  * memory, because a clone shares its keyframe's history.
  */
-const WORTH_SHARING = 5000;
+const MAX_UNSHARED_OPERATIONS = 5000;
 
 export class RunHost {
   private readonly ports: HostPorts;
@@ -71,20 +85,27 @@ export class RunHost {
   private branchShownAt: Micros;
   private playhead: Micros;
   private displayedSimulation: Simulation;
-  /** How many operation records the displayed simulation shares with the keyframe it was cloned from. */
+  /**
+   * The number of operation records that the displayed simulation shares with the keyframe from
+   * which it was cloned.
+   */
   private sharedOperationCount = 0;
   private aheadSimulation: Simulation;
   private keyframes: Keyframes;
-  /** The last moment before the user's code throws, if simulating ahead has found that it does. */
+  /**
+   * The last simulated time before the user's protocol code throws, or Infinity if the look-ahead
+   * simulation has found no such error.
+   */
   private lastSafeTime: Micros = Infinity;
   private readonly horizon = new Horizon();
-  private readonly eventLog = new PanelSampler((simulation) => simulation.chronicle);
-  private readonly panelSampler = new PanelSampler(takeInspection);
-  private summaryThrottle = new SummaryThrottle();
+  private readonly attachments = new FrameAttachments();
   /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;
 
-  /** Throws if the checkpoint's run cannot be simulated. The error is the one that `createSimulation` throws. */
+  /**
+   * Starts simulating the checkpoint's run. If the run cannot be simulated, throws the error from
+   * `createSimulation`.
+   */
   constructor(checkpoint: RunCheckpoint, ports: HostPorts) {
     this.ports = ports;
     this.run = checkpoint.run;
@@ -131,7 +152,7 @@ export class RunHost {
     return withFocus(this.scenario, this.focus);
   }
 
-  /** Returns a separate simulation at `time`, without affecting the one shown. */
+  /** Returns a separate simulation at `time`, without affecting the displayed simulation. */
   simulationAt(time: Micros): Simulation {
     const keyframe = this.keyframes.latestAtOrBefore(time);
     const shown = this.displayedSimulation;
@@ -151,8 +172,8 @@ export class RunHost {
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   simulateAhead(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // The urgent work is to simulate `SOON` past the playhead, and at least to the furthest time played (`playedUntil`).
-    const soon = Math.max(this.playhead + SOON, this.playedUntil);
+    // The urgent work is to simulate `URGENT_LOOKAHEAD` past the playhead, and at least to the furthest time played (`playedUntil`).
+    const soon = Math.max(this.playhead + URGENT_LOOKAHEAD, this.playedUntil);
     const limit = this.playhead < this.lastSafeTime ? this.lastSafeTime : Infinity;
     const target = Math.min(limit, Math.max(this.playhead + AHEAD, soon));
     const begun = wallMs();
@@ -183,21 +204,10 @@ export class RunHost {
     this.playhead = Math.min(this.playhead, until);
     this.displayAt(this.playhead);
     this.playedUntil = Math.max(this.playedUntil, this.playhead);
-    const { eventLog, panelSampler, displayedSimulation, focusedScenario } = this;
+    const { attachments, displayedSimulation, focusedScenario } = this;
     return {
       packedFrame: encodeFrame(takePicture(displayedSimulation, focusedScenario), spare),
-      summary: this.summaryThrottle.next(
-        displayedSimulation,
-        this.ports.wallMs(),
-        focusedScenario,
-        slowdown,
-      ),
-      eventLog: eventLog.sample(displayedSimulation, this.ports.wallMs),
-      inspection: panelSampler.sample(displayedSimulation, this.ports.wallMs),
-      isUpToDate:
-        this.summaryThrottle.isUpToDate(displayedSimulation.now) &&
-        eventLog.isUpToDate(displayedSimulation.now) &&
-        panelSampler.isUpToDate(displayedSimulation.now),
+      ...attachments.take(displayedSimulation, focusedScenario, this.ports.wallMs, slowdown),
       lookahead: {
         ...this.horizon.lookahead(displayedSimulation, this.aheadSimulation.now),
         ...nextStopOf(displayedSimulation, this.aheadSimulation),
@@ -207,24 +217,24 @@ export class RunHost {
 
   setFocus(focus: Scenario['shown'] | null): void {
     this.focus = focus;
-    this.summaryThrottle.invalidate();
-    this.panelSampler.invalidate();
+    this.attachments.summary.invalidate();
+    this.attachments.inspector.invalidate();
   }
 
   /** Sets whether frames include the event log. */
   subscribeEventLog(open: boolean): void {
-    this.eventLog.setOpen(open);
+    this.attachments.eventLog.setOpen(open);
   }
 
   /** Sets whether frames include the replicas' internal state. */
   subscribeInspector(open: boolean): void {
-    this.panelSampler.setOpen(open);
+    this.attachments.inspector.setOpen(open);
   }
 
   resendAll(): void {
-    this.summaryThrottle.invalidate();
-    this.eventLog.invalidate();
-    this.panelSampler.invalidate();
+    this.attachments.summary.invalidate();
+    this.attachments.eventLog.invalidate();
+    this.attachments.inspector.invalidate();
   }
 
   intervene(time: Micros, ...requested: readonly UntimedIntervention[]): InterventionResult {
@@ -237,7 +247,10 @@ export class RunHost {
     return this.record(time, repairInterventions(this.displayedSimulation), play, remainingRepairs);
   }
 
-  /** Applies interventions just after `time`, as one undo step. Intervening in the past forks the timeline. */
+  /**
+   * Applies interventions just after `time`, as one undo step. If `time` is in the past, first
+   * saves the current run as a branch.
+   */
   record(
     time: Micros,
     requested: readonly UntimedIntervention[],
@@ -285,11 +298,11 @@ export class RunHost {
     const group = this.undone.at(-1) ?? [];
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
-    const same = first.at - 1;
+    const forkTime = first.at - 1;
     // Redo would discard whatever was played since the undo, so save that as a branch.
-    if (this.playedUntil > this.branchShownAt) this.leaveBranch(same);
+    if (this.playedUntil > this.branchShownAt) this.leaveBranch(forkTime);
     this.undone = this.undone.slice(0, -1);
-    const earlier = this.run.interventions.filter(({ at }) => at <= same);
+    const earlier = this.run.interventions.filter(({ at }) => at <= forkTime);
     return this.replaceInterventions([...earlier, ...group], time);
   }
 
@@ -297,12 +310,12 @@ export class RunHost {
   adoptInterventions(time: Micros, interventions: readonly Intervention[]): InterventionResult {
     const now = Math.floor(time);
     this.useEngineFor(interventions);
-    const same = Math.min(now, simulatedAlikeUntil(this.run.interventions, interventions));
+    const alikeUntil = Math.min(now, simulatedAlikeUntil(this.run.interventions, interventions));
     this.fork(now, Math.min(now, sameUntil(this.run.interventions, interventions)));
     this.run = { ...this.run, interventions: [...interventions] };
     this.undone = [];
-    this.keyframes.dropAfter(same);
-    this.continueFrom(this.latestSimulationAt(same).clone(), now);
+    this.keyframes.dropAfter(alikeUntil);
+    this.continueFrom(this.latestSimulationAt(alikeUntil).clone(), now);
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
@@ -315,18 +328,18 @@ export class RunHost {
 
   /** Switches to `checkpoint`, reusing what was simulated up to the first intervention that differs. */
   switchToCheckpoint(checkpoint: RunCheckpoint): void {
-    const same = simulatedAlikeUntil(this.run.interventions, checkpoint.run.interventions);
+    const alikeUntil = simulatedAlikeUntil(this.run.interventions, checkpoint.run.interventions);
     this.run = checkpoint.run;
-    this.keyframes.dropAfter(same);
-    if (this.aheadSimulation.now > same)
-      this.continueFrom(this.latestSimulationAt(same).clone(), checkpoint.playhead);
+    this.keyframes.dropAfter(alikeUntil);
+    if (this.aheadSimulation.now > alikeUntil)
+      this.continueFrom(this.latestSimulationAt(alikeUntil).clone(), checkpoint.playhead);
     else this.restartHorizon();
     this.playhead = this.branchShownAt = checkpoint.playhead;
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.playedUntil = checkpoint.playedUntil;
     // Treat the checkpoint as a newly loaded run: reset the summary throttle, the viewed key and the open panels.
-    this.summaryThrottle = new SummaryThrottle();
+    this.attachments.summary = new SummaryThrottle();
     this.focus = null;
     this.subscribeEventLog(false);
     this.subscribeInspector(false);
@@ -335,7 +348,8 @@ export class RunHost {
   /** Returns the latest available simulation at or before `time`. Clone it before running it. */
   private latestSimulationAt(time: Micros): Simulation {
     return [this.displayedSimulation, this.aheadSimulation].reduce(
-      (latest, one) => (one.now <= time && one.now > latest.now ? one : latest),
+      (latest, candidate) =>
+        candidate.now <= time && candidate.now > latest.now ? candidate : latest,
       this.keyframes.latestAtOrBefore(time),
     );
   }
@@ -362,10 +376,10 @@ export class RunHost {
   ): InterventionResult {
     const now = Math.floor(time);
     this.useEngineFor(interventions);
-    const same = simulatedAlikeUntil(this.run.interventions, interventions);
+    const alikeUntil = simulatedAlikeUntil(this.run.interventions, interventions);
     this.run = { ...this.run, interventions };
-    this.keyframes.dropAfter(same);
-    this.continueFrom(this.keyframes.latestAtOrBefore(Math.min(same, now)).clone(), now);
+    this.keyframes.dropAfter(alikeUntil);
+    this.continueFrom(this.keyframes.latestAtOrBefore(Math.min(alikeUntil, now)).clone(), now);
     this.playedUntil = this.branchShownAt = Math.max(now, shownUntil);
     return { refusal: null, checkpoint: this.checkpoint };
   }
@@ -377,7 +391,8 @@ export class RunHost {
     const { events, now } = aheadSimulation;
     const { playhead } = this;
     const isAwaited =
-      aheadSimulation.now < playhead && playhead - this.displayedSimulation.now > WORTH_A_CLONE;
+      aheadSimulation.now < playhead &&
+      playhead - this.displayedSimulation.now > MIN_SEEK_FOR_CLONE;
     this.advance(aheadSimulation, Math.min(now + STRIDE, target, isAwaited ? playhead : Infinity));
     // The look-ahead simulation has caught up with the playhead. Display a clone rather than simulate twice.
     if (isAwaited && aheadSimulation.now === playhead)
@@ -395,7 +410,8 @@ export class RunHost {
   private postpone(error: unknown): void {
     const lastSafeTime = this.aheadSimulation.now - 1;
     if (!(error instanceof ProtocolError) || this.playhead >= lastSafeTime) throw error;
-    // The simulation that threw cannot be used any more.
+    // The look-ahead simulation threw, and cannot be used any more. Replace it first, so that
+    // `latestSimulationAt` cannot return it.
     this.aheadSimulation = this.displayedSimulation;
     this.aheadSimulation = this.latestSimulationAt(lastSafeTime).clone();
     this.restartHorizon();
@@ -445,15 +461,15 @@ export class RunHost {
     const ahead = keyframe.now - this.displayedSimulation.now;
     // Clones share the keyframe's history. Once the keyframe is far ahead, clone it again: replaying would store a
     // second copy of the same operations.
-    const isApart =
-      ahead > 0 && keyframe.operations.length > this.sharedOperationCount + WORTH_SHARING;
-    if (this.displayedSimulation.now > time || ahead > WORTH_A_CLONE || isApart) {
+    const hasTooManyUnshared =
+      ahead > 0 && keyframe.operations.length > this.sharedOperationCount + MAX_UNSHARED_OPERATIONS;
+    if (this.displayedSimulation.now > time || ahead > MIN_SEEK_FOR_CLONE || hasTooManyUnshared) {
       this.displayedSimulation = keyframe.clone();
       this.sharedOperationCount = keyframe.operations.length;
     }
     const shown = this.displayedSimulation;
-    while (time - shown.now > WORTH_A_CLONE) {
-      this.advance(shown, shown.now + WORTH_A_CLONE);
+    while (time - shown.now > MIN_SEEK_FOR_CLONE) {
+      this.advance(shown, shown.now + MIN_SEEK_FOR_CLONE);
       if (isRewound) this.keyframes.saveNearSeek(shown);
     }
     this.advance(shown, time);

@@ -1,12 +1,16 @@
-/** Simulates a run. The validation schema is lazy-loaded, since the opening does not need it. */
+/**
+ * Connects the code that simulates a run to the worker's messaging and clock. The full engine and
+ * the queries are lazy-loaded, since the first screen does not need them.
+ */
 import { openMailbox } from './mailbox.ts';
 import type { ToWorker } from '../shared/messages.ts';
 import { createLater } from '../base/later.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-export function listen(): (message: ToWorker) => void {
-  // Pending imports may resolve in any order, and an older query must not replace a newer one.
+export function createMessageHandler(): (message: ToWorker) => void {
+  // Chain the queries' callbacks so that they run in order. Pending imports may resolve in any
+  // order, and an older query must not replace a newer one.
   let lastQuery = Promise.resolve();
   return openMailbox({
     loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,

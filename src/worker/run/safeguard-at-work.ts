@@ -1,4 +1,7 @@
-/** Reads from the run itself, with no replay, which safeguard has acted since the latest fault began. */
+/**
+ * Detects which of a protocol's safeguards, such as Raft's PreVote or CheckQuorum, has acted since
+ * the latest fault began. It inspects the current simulation, and needs no replay.
+ */
 import { modePreset } from '../../engine/internal.ts';
 import type { DynamoInspection, Simulation } from '../../engine/internal.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
@@ -11,7 +14,8 @@ export function safeguardAtWork(
   const [service, other] = Object.keys(scenario.services);
   if (other !== undefined) return {};
   const hostOf = (slot: number): string => scenario.hosts[replicas[slot]!.host]!.id;
-  // An old leader usually learns of the higher term only after the repair.
+  // Check for a deposed leader even outside a fault, because an old leader usually learns of the
+  // higher term only after the repair.
   const { deposed } = moments;
   if (
     deposed &&
@@ -35,17 +39,19 @@ export function safeguardAtWork(
       : {};
   }
 
-  // Where a partition leaves several replicas on each side, the point is who has the majority.
+  // Report no safeguard if the partition leaves several replicas on more than one side. The
+  // important fact then is which side has the majority.
   if (agreesBy !== 'log' || sides.filter(({ hosts }) => hosts.length > 1).length > 1) return {};
   const { lostMajority, preVotedAt, led } = moments;
   if (lostMajority && lostMajority.at >= since)
     return { safeguard: { id: 'checkQuorum', host: hostOf(lostMajority.slot) } };
-  // Several pre-candidates are an election or a minority, which the caption tells of anyway.
-  const [one, second] = replicas.filter(({ slot }) => (preVotedAt[slot] ?? -1) >= since);
+  // Report PreVote only if a single replica started a pre-vote. Several pre-candidates mean an
+  // election or a minority side, which the caption already describes.
+  const [first, second] = replicas.filter(({ slot }) => (preVotedAt[slot] ?? -1) >= since);
   const leaderStayed =
     led.at(-1)! < since &&
     replicas.some(({ slot, paused }) => !paused && simulation.facts(slot)?.role === 'leader');
-  return one && !second && leaderStayed
-    ? { safeguard: { id: 'preVote', host: hostOf(one.slot) } }
+  return first && !second && leaderStayed
+    ? { safeguard: { id: 'preVote', host: hostOf(first.slot) } }
     : {};
 }

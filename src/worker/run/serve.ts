@@ -1,4 +1,11 @@
-/** Handles the engine worker's messages, and simulates ahead while idle. Independent of the Worker API. */
+/**
+ * Handles the messages of the worker that simulates runs. This file does not use the Worker API, so
+ * tests can drive it directly.
+ *
+ * A worker can hold several runs, each with its own id and `RunHost`. Between messages, the worker
+ * simulates ahead and answers queries in slices of a few milliseconds, so that it can always answer
+ * a frame request promptly. An error in one run drops only that run.
+ */
 import { ProtocolError } from '../../engine/internal.ts';
 import type { Run, Simulation, TaskReply } from '../../engine/internal.ts';
 import { FeedSender } from '../shared/feed-delta.ts';
@@ -26,11 +33,19 @@ export interface ServePorts {
   readonly loadQueryRunner: (then: (kind: typeof QueryRunner | null) => void) => void;
 }
 
-/** How long, in real milliseconds, the worker simulates ahead of the playhead in one go. */
+/**
+ * The wall time for which the worker simulates ahead before it checks for messages again, in
+ * milliseconds.
+ */
 const SLICE_MS = 8;
-/** The most wall-clock time that the worker spends simulating before it answers a request for a frame. */
+/**
+ * The maximum wall time that the worker spends simulating before it answers a request for a frame.
+ */
 const FRAME_MS = 8;
-/** Interval between metrics updates during a seek. Seeks shorter than this send none, to avoid flicker. */
+/**
+ * The interval between metrics updates during a seek. A seek that is shorter than this sends no
+ * update, to avoid flicker.
+ */
 const PROGRESS_MS = 125;
 
 /** The worker's state for one run: its simulator (`host`) and the senders that stream updates to the page. */
@@ -39,9 +54,12 @@ interface HostedRun {
   isLookaheadStopped: boolean;
   readonly summarySender: SummarySender;
   readonly eventLog: FeedSender;
-  /** Answers the timeline's queries. Created when the first query arrives. */
+  /** Answers the timeline's queries. It is created when the first query arrives. */
   queryRunner?: QueryRunner;
-  /** Wall-clock time when the current seek started or last reported progress. Undefined if not seeking. */
+  /**
+   * The wall-clock time when the current seek started or last reported progress, or undefined if
+   * there is no seek.
+   */
   progressMs?: number | undefined;
 }
 
@@ -98,10 +116,11 @@ function startQuery(
   { runId, query }: ToWorker & { type: 'query' },
   keepWorking: () => void,
 ): void {
-  ports.loadQueryRunner((Kind) => {
-    const tell = (result: RunQueryResult): void => ports.post({ type: 'found', runId, result }, []);
-    if (!Kind) return tell({ kind: 'failed', queryKind: query.kind, detail: '' });
-    hosted.queryRunner ??= new Kind(hosted.host, ports, tell);
+  ports.loadQueryRunner((Runner) => {
+    const postResult = (result: RunQueryResult): void =>
+      ports.post({ type: 'found', runId, result }, []);
+    if (!Runner) return postResult({ kind: 'failed', queryKind: query.kind, detail: '' });
+    hosted.queryRunner ??= new Runner(hosted.host, ports, postResult);
     hosted.queryRunner.begin(query);
     keepWorking();
   });
@@ -113,19 +132,20 @@ function changeReplays(
   { runId, replayId, request }: ToWorker & { type: 'replay' },
   keepWorking: () => void,
 ): void {
-  const tell = (reply: TaskReply): void =>
+  const postReply = (reply: TaskReply): void =>
     ports.post({ type: 'replayed', runId, replayId, reply }, []);
-  // An end waits for the code too, or it could overtake its beginning.
-  ports.loadQueryRunner((Kind) => {
+  // Wait for the code even if the request only ends the replays. Otherwise that request could
+  // overtake the request that started them.
+  ports.loadQueryRunner((Runner) => {
     if (!request) return void runners.delete(replayId);
-    if (!Kind) return tell({ kind: 'failed', message: 'not fetched' });
-    if (!runners.has(replayId)) runners.set(replayId, new Kind.Replays(ports.wallMs, tell));
+    if (!Runner) return postReply({ kind: 'failed', message: 'not fetched' });
+    if (!runners.has(replayId)) runners.set(replayId, new Runner.Replays(ports.wallMs, postReply));
     runners.get(replayId)!.begin(request);
     keepWorking();
   });
 }
 
-function troubleOf(runId: RunId, error: unknown): FromWorker {
+function failureMessage(runId: RunId, error: unknown): FromWorker {
   const detail = error instanceof Error ? error.message : String(error);
   const ofUserCode = error instanceof ProtocolError && { problem: error.problem };
   return { type: 'trouble', runId, why: 'broke', detail, ...ofUserCode };
@@ -142,7 +162,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       return work();
     } catch (error) {
       runs.delete(runId);
-      ports.post(troubleOf(runId, error), []);
+      ports.post(failureMessage(runId, error), []);
       return null;
     }
   };
@@ -165,17 +185,17 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     });
   };
 
-  const present = (runId: RunId, host: RunHost, summarySender = new SummarySender()): void => {
+  const register = (runId: RunId, host: RunHost, summarySender = new SummarySender()): void => {
     runs.set(runId, { host, isLookaheadStopped: false, summarySender, eventLog: new FeedSender() });
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
   const load = ({ runId, checkpoint, from = runId }: ToWorker & { type: 'load' }): void => {
-    const known = runs.get(from);
+    const previous = runs.get(from);
     runs.delete(from);
-    const reused = known?.host.canReuseFor(checkpoint.run) ? known.host : undefined;
+    const reused = previous?.host.canReuseFor(checkpoint.run) ? previous.host : undefined;
     reused?.switchToCheckpoint(checkpoint);
-    present(runId, reused ?? new RunHost(checkpoint, ports), known?.summarySender);
+    register(runId, reused ?? new RunHost(checkpoint, ports), previous?.summarySender);
   };
 
   const answer = (hosted: HostedRun, message: ToWorker): void => {
@@ -209,7 +229,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
         return;
       case 'resume':
         host.resendAll();
-        return present(runId, host);
+        return register(runId, host);
       case 'replay':
       case 'load':
       case 'drop':

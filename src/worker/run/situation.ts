@@ -1,3 +1,9 @@
+/**
+ * Computes the `Situation`: the current effects of the active faults, such as which hosts cannot
+ * answer, whether an election is running, and whether the sides of a partition disagree. The
+ * captions and the map's labels are all built from this one result.
+ */
+
 import { amountOf, expectedBalance, isSerial } from '../../engine/internal.ts';
 import type { ClientSettings, Micros, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
@@ -16,7 +22,7 @@ import type { Reach } from './reach.ts';
 import { refusingIn } from './refusing.ts';
 import { gaveUpIn, unansweredIn } from './unanswered.ts';
 
-/** For each side, the values that its live replicas hold. */
+/** Returns the values that the running replicas hold, for each side of the partition. */
 function valuesBySide(
   simulation: Simulation,
   { key }: Focus,
@@ -30,7 +36,10 @@ function valuesBySide(
   );
 }
 
-/** Sides that share a value count as one, so that a write on its way within a side does not count as divergence. */
+/**
+ * Counts the sides that hold different values. Sides that share a value count as one, so that a
+ * write that is still replicating within a side does not count as divergence.
+ */
 function distinctCountOf(sides: readonly number[][]): number {
   return sides.filter(
     (own, index) =>
@@ -38,12 +47,16 @@ function distinctCountOf(sides: readonly number[][]): number {
       !sides
         .slice(0, index)
         .flat()
-        .some((one) => own.includes(one)),
+        .some((value) => own.includes(value)),
   ).length;
 }
 
 const RECENT: Micros = 4_000_000;
 
+/**
+ * Returns true if Paxos proposers have recently competed, and more recent requests timed out than
+ * were answered.
+ */
 function isContended({ moments, now, operations }: Simulation, { settings }: Focus): boolean {
   if (moments.contendedAt === null || now - moments.contendedAt > RECENT) return false;
   let timedOut = 0;
@@ -58,11 +71,16 @@ function isContended({ moments, now, operations }: Simulation, { settings }: Foc
   return timedOut > answered;
 }
 
+/**
+ * Returns the user's latest payments if together they exceed the highest balance that any of them
+ * read.
+ */
 function overspentIn(
   { manualOperations, scenario }: Simulation,
   { key }: Focus,
 ): Situation['overspent'] {
-  // A deposit in between would make the sum legitimate.
+  // Report nothing if background clients can raise the balance, because a deposit between the
+  // payments would make their total legitimate.
   if (
     scenario.clients.some(({ workload }) => workload?.blind === true || workload?.change === 'add')
   )
@@ -82,7 +100,10 @@ function overspentIn(
   return undefined;
 }
 
-/** Who can answer, by the quorums that are left and by what the latest requests met. */
+/**
+ * Works out which hosts cannot answer, from the quorums that they can still reach and from the
+ * outcomes of the latest requests.
+ */
 function quorumsIn(simulation: Simulation, focus: Focus, reach: Reach, since: Micros) {
   const { service, key, settings } = focus;
   const predicted = refusingIn(simulation, focus, reach);
@@ -99,7 +120,10 @@ function quorumsIn(simulation: Simulation, focus: Focus, reach: Reach, since: Mi
   };
 }
 
-/** Enough requests to include one for each replica, however heavy the traffic. */
+/**
+ * The number of recent requests to examine. It is enough to include one request for each replica,
+ * however heavy the traffic.
+ */
 const LATEST_REQUESTS = 200;
 
 function cutOffClientsIn(
@@ -111,7 +135,8 @@ function cutOffClientsIn(
   if (new Set(sideOfSite).size < 2) return {};
   const hosted = new Set(settings.hosts.map(sideOf));
   const anyHosted = new Set(scenario.hosts.map(({ id }) => sideOf(id)));
-  // The machines of another service are of use only to its own clients.
+  // A client of the displayed service needs one of that service's hosts on its side. For other
+  // clients, any host counts.
   const strandedSites = scenario.sites.flatMap(({ id }, index) => {
     const isStranded = (client: ClientSettings): boolean =>
       client.site === id &&
@@ -149,12 +174,13 @@ export function situationOf(
       ? expectedBalance(simulation, focus, part)
       : null;
   const held = sides?.flat() ?? [];
-  // Two sides that have each paid the same amount agree, and are both wrong.
+  // Also compare the values with the expected balance. Two sides that have each paid the same
+  // amount hold the same value, but both are wrong.
   const isWrong =
     balance &&
     (hasLoss ||
       distinctValueCount! > 1 ||
-      (held.length > 0 && held.every((one) => one < balance.least || one > balance.most)));
+      (held.length > 0 && held.every((value) => value < balance.least || value > balance.most)));
   return {
     downHosts: reach.down,
     ...quorumsIn(simulation, focus, reach, faultsChangedAt),
@@ -162,7 +188,8 @@ export function situationOf(
     ...(isWrong && { expectedBalance: balance }),
     ...(declared && { isDeclaredRaft: true, ballots: declared }),
     ...(election && { election, ballots: ballotsOf(simulation, election) }),
-    // A duration that grew with every frame would keep the page from resting.
+    // Omit the details until the leaderless period has ended. A duration that grew with every frame
+    // would keep the page re-rendering.
     ...(gap && { leaderless: gap.endedAt ? gap : {} }),
     ...doubleVoteIn(simulation),
     ...(distinctValueCount !== null && { distinctValueCount }),

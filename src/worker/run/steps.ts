@@ -6,7 +6,10 @@ import type { Intervention, Micros, Simulation } from '../../engine/internal.ts'
 
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 
-/** The times at which an intervention starts or ends a fault. A storm (timed message loss) does both. */
+/**
+ * Returns the times at which an intervention starts or ends a fault. A storm (timed message loss)
+ * does both.
+ */
 function faultTimes(intervention: Intervention): readonly Micros[] {
   if ('client' in intervention || intervention.kind === 'members') return [];
   return intervention.kind === 'storm'
@@ -14,13 +17,16 @@ function faultTimes(intervention: Intervention): readonly Micros[] {
     : [intervention.at];
 }
 
-/** Collects the event times that the user can step to. Each `read` returns those not returned before. */
+/**
+ * Collects the event times that the user can step to. Each call to `read` returns only the times
+ * that earlier calls did not return.
+ */
 export class StepReader {
   private since: Micros = -1;
   private notesRead = 0;
   private leaderChangesRead = 0;
   private violationsRead = 0;
-  /** Index of the first operation that may still be unfinished. */
+  /** The index of the first operation that may still be unfinished. */
   private firstPendingIndex = 0;
 
   read(simulation: Simulation): Steps {

@@ -1,4 +1,7 @@
-/** Summarizes the moments that a run's story tells, and its end under the other modes. */
+/**
+ * Computes the summaries for a run's story, its step-by-step narration: one for each narrated time,
+ * and one for the end of the run in each other mode.
+ */
 import { Replayer, during } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario, ReplayUpdate, ReplayWatch } from '../../engine/internal.ts';
 import { withFocus } from '../shared/focus.ts';
@@ -12,7 +15,10 @@ const WATCH: ReplayWatch<object> = {
 };
 
 export interface StoryMomentsInput {
-  /** Those of one run must be in the order of time, so that it is simulated once. */
+  /**
+   * The runs and times to summarize. The entries for one run must be in time order, so that the run
+   * is simulated only once.
+   */
   readonly moments: readonly { readonly run: Run; readonly at: Micros }[];
   readonly shown: Scenario['shown'];
 }
@@ -26,7 +32,7 @@ export const createMomentMeasurer = (replayer = new Replayer()) =>
       const update = (share: number) => ({ progress: (finished + share * at) / total });
       const { simulation } = yield* during(replayer.replay(run, at, WATCH), update);
       const summary = takeSummary(simulation, withFocus(simulation.scenario, shown));
-      // No sentence reads the history, and it is slow to copy.
+      // Omit the operation history, which the narration does not use and which is slow to copy.
       yield { ...update(1), measured: [index, structuredClone({ ...summary, operations: [] })] };
       if (moments[index + 1]?.run !== run) finished += at;
     }

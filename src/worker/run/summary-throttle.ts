@@ -11,8 +11,8 @@ const REFRESH_EVERY_MS = 1000;
 const OPERATIONS_PER_MS = 60;
 
 /**
- * Milliseconds between run summaries. If the metrics cover only a subset of the keys, each summary rescans the history,
- * so the interval grows with the history's length.
+ * Returns the interval between run summaries, in milliseconds. If the metrics cover only a subset
+ * of the keys, each summary rescans the history, so the interval grows with the history's length.
  */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
@@ -35,11 +35,16 @@ export class SummaryThrottle {
     return this.checkedAt === now;
   }
 
+  /**
+   * Returns a new summary to send with the current frame, or null if it is too early or nothing
+   * visible has changed.
+   */
   next(shown: Simulation, wallMs: number, scenario: Scenario, slowdown: number): RunSummary | null {
     const { checkedAt, checkedMs, sentMs, lastKey, frameAt } = this;
     const { now } = shown;
     this.frameAt = now;
-    // Neither a pause nor the user's own action is kept waiting.
+    // Do not apply the slowdown while paused or just after an action of the user's, so that the
+    // result appears promptly.
     const least = SUMMARY_EVERY_MS * (frameAt === now || checkedAt < 0 ? 1 : slowdown);
     if (checkedAt === now || wallMs - checkedMs < Math.max(least, intervalFor(shown, scenario)))
       return null;

@@ -1,3 +1,9 @@
+/**
+ * Builds the `RunSummary`, which holds everything that the UI shows about a run at one time, apart
+ * from the map's animation. `takeSummary` combines the engine's measurements with the results of
+ * the other files in this folder.
+ */
+
 import {
   asOf,
   skippedIn,
@@ -91,7 +97,7 @@ function phoneOf(
   };
 }
 
-function signsOf(simulation: Simulation, { key }: Focus): RunSummary['displayValues'] {
+function displayValuesOf(simulation: Simulation, { key }: Focus): RunSummary['displayValues'] {
   const services = Object.keys(simulation.scenario.services);
   // Two services may use the same key for different data types, so format with each replica's own service.
   const signs = simulation.replicas.map(({ slot, service }) => {
@@ -105,7 +111,7 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['displayVal
  * Predicts what a read would return at each replica. The data's age is rounded down to whole seconds, so that the
  * result does not change with every heartbeat.
  */
-function looksOf(
+function readStatusesOf(
   simulation: Simulation,
   { service, key, isDepartureBoard, settings }: Focus,
 ): Pick<RunSummary, 'readStatuses'> {
@@ -150,8 +156,11 @@ function cutSinceOf(simulation: Simulation): Micros | null {
   return since;
 }
 
-/** While a user's request awaits a quorum, returns how many replies its coordinator has and needs. */
-function gatheringOf(simulation: Simulation): RunSummary['quorumProgress'] {
+/**
+ * Returns how many replies the coordinator has and needs, if a request of the user's is waiting for
+ * a quorum. Otherwise returns null.
+ */
+function quorumProgressOf(simulation: Simulation): RunSummary['quorumProgress'] {
   const { manualOperations, replicas, scenario } = simulation;
   for (const { id } of manualOperations.filter(({ outcome }) => outcome === null).toReversed()) {
     for (const { slot, host, protocol } of replicas) {
@@ -169,7 +178,8 @@ function interventionWarningsOf({
   interventionWarnings,
   run,
 }: Simulation): Pick<RunSummary, 'interventionWarnings'> {
-  // A built-in timeline serves all choices, and the user may repair a fault before it does.
+  // Ignore most warnings about a built-in scenario's timeline. That timeline is shared by all of
+  // the scenario's options, and the user may repair a fault before the timeline does.
   const isOwn = typeof run.scenario !== 'string';
   const all = interventionWarnings.filter(
     ({ cause, entry }) =>
@@ -188,10 +198,16 @@ function skippedOf(simulation: Simulation): Pick<RunSummary, 'skippedRequests'> 
     : {};
 }
 
-/** Maximum policy changes in a run summary, to bound its size if a policy oscillates. */
-const POLICY_CHANGES = 2000;
+/**
+ * The maximum number of policy changes in a run summary. It bounds the summary's size if a policy
+ * oscillates.
+ */
+const MAX_POLICY_CHANGES = 2000;
 
-/** Fields that change with every message. `summaryKey` ignores them; otherwise every run summary would look new. */
+/**
+ * The fields that change with every message. `summaryKey` ignores them, since otherwise every run
+ * summary would look new.
+ */
 const VOLATILE_FIELDS = [
   'time',
   'prefixHash',
@@ -266,8 +282,8 @@ export function takeSummary(
     stockSales: soldOf(scenario, () => simulation.history),
     cutPositions,
     cutSince: cutSinceOf(simulation),
-    displayValues: signsOf(simulation, focus),
-    ...looksOf(simulation, focus),
+    displayValues: displayValuesOf(simulation, focus),
+    ...readStatusesOf(simulation, focus),
     ...replicationOf(simulation, focus),
     replicaHosts: simulation.replicaHosts(service, focus.key),
     groups,
@@ -276,7 +292,7 @@ export function takeSummary(
     ...skippedOf(simulation),
     ...interventionWarningsOf(simulation),
     ...(focus.settings.policy && {
-      policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),
+      policyChanges: simulation.policyChanges.slice(-MAX_POLICY_CHANGES),
     }),
     ...congestionOf(simulation),
     switchedMode: mode === mainService(scenario).mode ? null : mode,
@@ -300,7 +316,7 @@ export function takeSummary(
     ...absentTargetOf(simulation, figures.outcomes.window.since),
     ...paymentOf(simulation, focus),
     meters: { ...measures, queueLengths: simulation.queues },
-    quorumProgress: gatheringOf(simulation),
+    quorumProgress: quorumProgressOf(simulation),
     faults: simulation.faults,
   };
 }

@@ -1,4 +1,7 @@
-/** Measures the user's run under each of several election timeouts: for how long it had no leader. */
+/**
+ * Replays the user's run with several election timeouts, and measures for how long each replay had
+ * no leader.
+ */
 import { Replayer, replayRows } from '../../engine/internal.ts';
 import type { Micros, Run, ReplayWatch } from '../../engine/internal.ts';
 import { leaderlessGapOf } from './election.ts';

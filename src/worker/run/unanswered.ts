@@ -6,11 +6,19 @@ import { leaderlessGapOf } from './election.ts';
 import { reachIn } from './reach.ts';
 import { hasDelays } from '../shared/situation.ts';
 
-/** A replica is marked if, of the requests sent to it this recently, the last `IN_A_ROW` to end all went unanswered. */
+/** Only requests that were sent within this time are examined. */
 const RECENT: Micros = 10_000_000;
+/**
+ * A replica counts as unresponsive if this many of its latest finished requests all went
+ * unanswered.
+ */
 const IN_A_ROW = 3;
 
-/** Finds the replicas that answer nobody while messages are blocked, held or slow, or a takeover waits. A quorum does not rule that out. */
+/**
+ * Finds the replicas whose recent requests all went unanswered. This is checked while messages are
+ * blocked, held or delayed, or while a forced takeover is pending, because then even a replica that
+ * has a quorum may fail to answer.
+ */
 export function unansweredIn(
   simulation: Simulation,
   { service, settings }: Focus,
@@ -18,9 +26,13 @@ export function unansweredIn(
 ): Pick<RunSummary, 'unansweredByHost'> {
   const { operations, faults, now, scenario, run } = simulation;
   const isTakingOver = [...scenario.timeline.filter(({ off }) => !off), ...run.interventions].some(
-    (one) => one.kind === 'takeover' && one.at <= now && now < one.at + (one.delay ?? 0),
+    (intervention) =>
+      intervention.kind === 'takeover' &&
+      intervention.at <= now &&
+      now < intervention.at + (intervention.delay ?? 0),
   );
-  // A system's story tells of its own delays.
+  // Consider delays only on the playground's maps. A built-in system explains its delays in its own
+  // narration.
   const isSlowed = LAYOUT_MAPS.has(run.scenario) && hasDelays(faults);
   if (faults.blocked.length + faults.held.length === 0 && !isTakingOver && !isSlowed) return {};
   const { sideOf, sideOfSite } = reachIn(simulation);
@@ -28,7 +40,8 @@ export function unansweredIn(
   for (let i = operations.length - 1; i >= 0; i--) {
     const operation = operations.at(i)!;
     if (operation.invokedAt < Math.max(since, now - RECENT)) break;
-    // A request from across a cut never arrived, and says nothing about the replica.
+    // Ignore a request from across a partition. It never arrived, so it says nothing about the
+    // replica.
     const hasArrived = sideOfSite[operation.place] === sideOf(settings.hosts[operation.replica]!);
     if (hasArrived && operation.service === service && operation.outcome !== null)
       ended[operation.replica]?.push(operation);
@@ -44,7 +57,10 @@ export function unansweredIn(
   return { unansweredByHost };
 }
 
-/** Finds the followers whose requests a bad cable has recently cost, although the leader stayed. */
+/**
+ * Finds the followers that recently failed requests for lack of a leader although the leader did
+ * not change. The cause is a slow or lossy link, which makes them miss heartbeats.
+ */
 export function gaveUpIn(
   simulation: Simulation,
   { service, settings }: Focus,
@@ -53,7 +69,8 @@ export function gaveUpIn(
   const { operations, faults, now, run } = simulation;
   if (!LAYOUT_MAPS.has(run.scenario) || Object.keys(faults.fibres).length === 0) return {};
   const gap = leaderlessGapOf(simulation);
-  // A new leader's first heartbeat needs a moment to reach everybody.
+  // Ignore the first second after an election, because the new leader's first heartbeat needs time
+  // to reach every follower.
   const ledSince = gap ? (gap.endedAt ?? now) + SECOND : 0;
   const replicas = new Set<number>();
   for (let i = operations.length - 1; i >= 0; i--) {

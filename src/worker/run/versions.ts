@@ -1,8 +1,14 @@
-/** Decides which values the UI marks as stale: those that do not derive from the latest acknowledged writes. */
+/**
+ * Decides which values the UI marks as stale. A value is stale if it does not derive from the
+ * latest acknowledged writes.
+ */
 import { INITIAL, agreesOnBlocks } from '../../engine/internal.ts';
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/internal.ts';
 
-/** Progress of an incremental scan of the history. Operations before index `from` are already processed. */
+/**
+ * The progress of an incremental scan of the history. The operations before index `from` are
+ * already processed.
+ */
 interface KnownVersions {
   from: number;
   /** The last acknowledged write to each key, among the operations scanned so far. */
@@ -10,12 +16,12 @@ interface KnownVersions {
 }
 
 /** Caches how far each simulation's history has been scanned, so that only new operations are processed. */
-const knownOf = new WeakMap<Simulation, KnownVersions>();
+const scanCache = new WeakMap<Simulation, KnownVersions>();
 
 function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord | null {
   const { operations } = simulation;
-  const known = knownOf.get(simulation) ?? { from: 0, lastWriteByKey: new Map() };
-  knownOf.set(simulation, known);
+  const known = scanCache.get(simulation) ?? { from: 0, lastWriteByKey: new Map() };
+  scanCache.set(simulation, known);
   const newer = (operation: OperationRecord, before: OperationRecord | undefined): boolean =>
     operation.outcome === 'ok' &&
     operation.op.f !== 'read' &&
@@ -44,9 +50,9 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   // Include the newest acknowledged write, except on a blockchain, where it may have been rolled back.
   if (newest && !agreesOnBlocks(simulation.mode(newest.service))) living.add(newest.id);
   for (const { slot } of simulation.replicas) {
-    let made = simulation.operation(simulation.held(slot, key)?.id ?? INITIAL);
-    while (made && made.outcome !== 'ok') made = simulation.operation(made.seen?.id ?? INITIAL);
-    if (made) living.add(made.id);
+    let write = simulation.operation(simulation.held(slot, key)?.id ?? INITIAL);
+    while (write && write.outcome !== 'ok') write = simulation.operation(write.seen?.id ?? INITIAL);
+    if (write) living.add(write.id);
   }
   return [...living];
 }
@@ -67,17 +73,18 @@ function descends(simulation: Simulation, version: VersionId, ancestor: VersionI
   let at = version;
   while (at !== INITIAL) {
     if (at === ancestor) return true;
-    const made = simulation.operation(at);
-    if (!made) return false;
+    const write = simulation.operation(at);
+    if (!write) return false;
     // Stop early: a version written before `ancestor` began cannot descend from it.
-    if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
-    if (made.op.f === 'write') return followed(made, wanted);
+    if (wanted && write.finishedIndex >= 0 && write.finishedIndex < wanted.invokedIndex)
+      return false;
+    if (write.op.f === 'write') return beganAfter(write, wanted);
     // This update got no reply, so the version that it read is unknown. Fall back on real-time order.
-    if (!made.seen) return followed(made, wanted);
-    at = made.seen.id;
+    if (!write.seen) return beganAfter(write, wanted);
+    at = write.seen.id;
   }
   return ancestor === INITIAL;
 }
 
-const followed = (later: OperationRecord, earlier: OperationRecord | undefined): boolean =>
+const beganAfter = (later: OperationRecord, earlier: OperationRecord | undefined): boolean =>
   earlier !== undefined && earlier.finishedIndex >= 0 && earlier.finishedIndex < later.invokedIndex;

@@ -8,25 +8,31 @@ import type { Intervention, Micros } from '../../engine/internal.ts';
 import type { RunCheckpoint } from './messages.ts';
 import type { Branch } from './summary-types.ts';
 
-/** Adds the current run to `branches`, or updates its entry. `leftAt` is the time the user left the run. */
+/**
+ * Returns `branches` with the current run added, or with its existing entry updated. `leftAt` is
+ * the simulated time at which the user left the run.
+ */
 export function saveBranch(
   { branches, run, playedUntil }: RunCheckpoint,
   leftAt: Micros,
 ): RunCheckpoint['branches'] {
   const shownUntil = Math.max(playedUntil, run.interventions.at(-1)?.at ?? 0);
-  const known = branches.findIndex(
+  const index = branches.findIndex(
     (branch) => branch.leftAt === leftAt && isSameRun(branch.run, run),
   );
-  const before = branches[known];
+  const before = branches[index];
   if (before) {
     const longer = { ...before, shownUntil: Math.max(before.shownUntil, shownUntil) };
-    return branches.with(known, longer);
+    return branches.with(index, longer);
   }
   const id = Math.max(0, ...branches.map((branch) => branch.id)) + 1;
   return [...branches, { id, name: null, run, leftAt, shownUntil }];
 }
 
-/** Finds the timeline branch that undo returns to: the one saved when the `newest` interventions were applied. */
+/**
+ * Finds the branch that undo returns to. That is the branch that was saved when the `newest`
+ * interventions were applied.
+ */
 export function endedBy(
   newest: readonly Intervention[],
   checkpoint: RunCheckpoint,
@@ -42,7 +48,7 @@ export function endedBy(
       isSameExceptInterventions(branch.run, run) &&
       sameUntil(interventions, branch.run.interventions) >= leftAt &&
       !branch.run.interventions.some((intervention) =>
-        undone.some((gone) => isSameRunPart(intervention, gone)),
+        undone.some((removed) => isSameRunPart(intervention, removed)),
       ),
   );
 }

@@ -1,9 +1,12 @@
-/** Delta encoding of the event log: the worker sends only new lines and those whose repeat count grew. */
+/**
+ * Delta encoding of the event log. The worker sends only new lines, and lines whose repeat count
+ * has grown.
+ */
 import type { LogEvent } from '../../engine/internal.ts';
 import type { Feed } from './summary-types.ts';
 
 export interface FeedDelta {
-  /** Serial number of the oldest line retained. */
+  /** The serial number of the oldest line that is still retained. */
   readonly firstSerial: number;
   readonly totalLength: number;
   readonly changed: readonly LogEvent[];

@@ -1,4 +1,7 @@
-/** The "focus" is the data on display: one service, and its keys that hold one kind of value (e.g. wallets). */
+/**
+ * Describes the focus, which is the data on display: one service, and those of its keys that hold
+ * one kind of value, such as wallets. The map and the metrics cover only the focus.
+ */
 import { keyGroupOf, valueKindOfKey } from '../../engine/internal.ts';
 import type {
   ClientSettings,
@@ -75,6 +78,7 @@ const FLOWS = /^(?:payments|saga|two-phase|terminal|orders|flow)$/;
 const TRANSFERS = /^(?:payments|saga|two-phase)$/;
 const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
 
+/** Returns true if the key's data type runs multi-step transactions across other services. */
 export const isFlow = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   FLOWS.test(keyGroupOf(settings, key)?.kind ?? '');
 
@@ -120,7 +124,10 @@ export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): 
 const areAllWallets = ({ services }: Scenario): boolean =>
   Object.values(services).every(({ keys }) => keys === undefined);
 
-/** The keys that the user can choose to view: at most one per service and kind of value (e.g. rupees). */
+/**
+ * Returns the keys that the user can choose to view. There is at most one for each service and kind
+ * of value, such as rupees.
+ */
 export const focusOptions = (scenario: Scenario): readonly Focus[] =>
   areAllWallets(scenario) || focusOf(scenario).isMoneyTransfer
     ? [focusOf(scenario)]
@@ -157,7 +164,10 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
   });
 }
 
-/** True for a service that could hold a share of the displayed value, but has none and no client under this strategy. */
+/**
+ * Returns true for a service that could hold a part of the displayed value, but has no such part
+ * and no client under the current settings.
+ */
 export function isIdleShard(scenario: Scenario, id: string): boolean {
   const { service, key, isSumOfWrites } = focusOf(scenario);
   return (
@@ -180,18 +190,19 @@ export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSetti
   return valueKindOfKey(settings, client.key) === valueKind ? client.key : key;
 }
 
+/** Returns a predicate that selects the operations on the displayed data. */
 export function isAbout(focus: Focus) {
   const { has } = partOf(focus);
-  return (one: Pick<OperationRecord, 'service' | 'op'>): boolean =>
-    isAsked(focus, one.service, one.op.key) && has(one.op.key);
+  return (operation: Pick<OperationRecord, 'service' | 'op'>): boolean =>
+    isAsked(focus, operation.service, operation.op.key) && has(operation.op.key);
 }
 
 export function partOf({ service, settings, valueKind, hasFrontServices }: Focus) {
-  // Cached per key, because this is called for every operation in a history.
-  const known = new Map<Key, boolean>();
+  // Cache the result per key, because `has` is called for every operation in a history.
+  const cache = new Map<Key, boolean>();
   const has = (key: Key): boolean => {
-    if (!known.has(key)) known.set(key, valueKindOfKey(settings, key) === valueKind);
-    return known.get(key)!;
+    if (!cache.has(key)) cache.set(key, valueKindOfKey(settings, key) === valueKind);
+    return cache.get(key)!;
   };
   return { service, hasFrontServices, has };
 }

@@ -1,9 +1,14 @@
 /**
- * Packs a map frame into a transferable Float64Array of integers: a header (time, prefixHash, replica and message
- * counts), then the fields of each replica and each message. `VOID` means no value.
+ * Packs a frame of the map into a Float64Array of integers, which the worker can transfer to the
+ * page without copying. The array holds a header (time, prefixHash, and the numbers of replicas and
+ * messages), followed by the fields of each replica and each message. `VOID` marks a missing value.
  */
 import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/internal.ts';
 
+/**
+ * How prominently the map draws a message. `hero` is a request of the user's or its reply.
+ * `related` is a vote, or another message that serves such a request.
+ */
 export type Weight = 'hero' | 'related' | 'background';
 
 /** The message kinds that the map can label with their protocol name. */
@@ -69,34 +74,53 @@ export interface ReplicaFrame {
   readonly role: ReplicaFacts['role'];
   /** The replica's term if it is the leader or runs a user's Raft, otherwise 0. */
   readonly term: number;
-  /** This replica's value for the displayed key, in whole rupees. Null if absent or unreadable. */
+  /**
+   * This replica's value for the displayed key, in whole rupees. It is null if the value is absent
+   * or unreadable.
+   */
   readonly value: number | null;
   /** True if the replica is missing an acknowledged write that another replica has. */
   readonly stale: boolean;
-  /** The part of a Raft follower's or candidate's election timeout that is left, in thousandths. Otherwise null. */
+  /**
+   * The remaining part of the election timeout, in thousandths, for a Raft follower or candidate.
+   * It is null for other replicas.
+   */
   readonly timeoutLeft: number | null;
-  /** True if it has an election timeout, and has missed a heartbeat. */
+  /** True if the replica has an election timeout running and has missed a heartbeat. */
   readonly isOverdue: boolean;
 }
 
+/** A message in flight, as the map draws it in one frame. */
 export interface FlightFrame {
   readonly id: number;
   readonly messageClass: MessageClass;
   readonly kind: MessageKind;
   readonly prominence: Weight;
-  /** Endpoints: a replica's index (slot), or -(c + 1) for client c. */
+  /** The sender and the receiver. Each is a replica's index (slot), or -(c + 1) for client c. */
   readonly from: number;
   readonly to: number;
-  /** Index of the link that the message is on or waiting to enter; -1 if it is on a client's access link. */
+  /**
+   * The index of the link that the message is on or is waiting to enter, or -1 if the message is on
+   * a client's access link.
+   */
   readonly fibre: number;
-  /** Index of the client whose access link the message is on, otherwise -1. */
+  /**
+   * The index of the client whose access link the message is on, or -1 if the message is on another
+   * link.
+   */
   readonly client: number;
-  /** Distance along the link in thousandths, measured from end `a`, or from the client on an access link. */
+  /**
+   * The distance along the link in thousandths, measured from end `a`, or from the client on an
+   * access link.
+   */
   readonly positionPerMille: number;
-  /** 1 if the message moves towards the link's end `b`, or from a client towards its site. Otherwise -1. */
+  /**
+   * The direction of travel. It is 1 if the message moves towards the link's end `b`, or from a
+   * client towards its site, and otherwise -1.
+   */
   readonly direction: 1 | -1;
   readonly isDropped: boolean;
-  /** Simulated time at which the message was dropped, or 0 if it was not. */
+  /** The simulated time at which the message was dropped, or 0 if it was not dropped. */
   readonly droppedAt: Micros;
   /** The client operation that the message serves, or 0 for background traffic. */
   readonly serves: OperationId;

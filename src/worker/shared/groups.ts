@@ -1,3 +1,9 @@
+/**
+ * Works out the sides of a partition (groups) and what each side can do, and the quorum sizes that
+ * consistency levels require. The page uses this file too, to predict the effect of a cut without a
+ * simulation.
+ */
+
 import {
   modePreset,
   protocolSettingsOf,
@@ -27,11 +33,14 @@ export const enabledBugs = ({ services }: Scenario): readonly string[] =>
     (service) => protocolSettingsOf(service, modePreset(service.mode).protocol).bug ?? [],
   );
 
-/** False if an injected bug or the user's own code decides who answers, so that no quorum tells. */
+/**
+ * Returns true if quorum rules alone predict which replicas can answer. That is not the case with
+ * an injected bug or a user's own protocol.
+ */
 export const isPredictable = (scenario: Scenario, mode: Mode): boolean =>
   enabledBugs(scenario).length === 0 && !modePreset(mode).isUserCode;
 
-/** The quorum that a consistency level requires, such as 2 (`need`) of 3 (`of`) replicas. */
+/** The quorum that a consistency level requires, such as 2 (`need`) of 3 (`total`) replicas. */
 export interface QuorumNeed {
   readonly need: number;
   readonly total: number;
@@ -47,8 +56,10 @@ function regionsOf(scenario: Scenario, service: ServiceSettings): ReadonlyMap<st
     const region = regionOf.get(siteOf.get(host) ?? '') ?? '';
     machines.set(region, (machines.get(region) ?? 0) + 1);
   }
-  const each = service.dynamo?.perRegion ?? Infinity;
-  return new Map([...machines].map(([region, here]) => [region, Math.min(each, here)]));
+  const perRegion = service.dynamo?.perRegion ?? Infinity;
+  return new Map(
+    [...machines].map(([region, hostCount]) => [region, Math.min(perRegion, hostCount)]),
+  );
 }
 
 const FIXED_SIZES: Partial<Record<ConsistencyLevelName, number>> = {
@@ -70,7 +81,10 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/** The hosts that may store data. With `coordinator: 'outside'`, this excludes hosts that clients connect to. */
+/**
+ * Returns the hosts that may store data. With `coordinator: 'outside'`, this excludes the hosts
+ * that clients connect to.
+ */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -115,8 +129,8 @@ export function votesOf(
       have: group.filter((id) => hosts.includes(id)).length,
       total: group.length,
     }))
-    .reduce((least, each) =>
-      each.total - 2 * each.have > least.total - 2 * least.have ? each : least,
+    .reduce((least, votes) =>
+      votes.total - 2 * votes.have > least.total - 2 * least.have ? votes : least,
     );
 }
 
@@ -126,7 +140,7 @@ export function hasVoterMajority(deciders: Group['voterSets'], hosts: readonly s
 }
 
 /** Summarizes what one side of a partition can do. `isAlone` is true if no other side can accept payments. */
-function statementOf(abilities: readonly ReadWriteAbility[], isAlone: boolean): Group['ability'] {
+function abilityOfSide(abilities: readonly ReadWriteAbility[], isAlone: boolean): Group['ability'] {
   const reads = abilities.map(({ read }) => read);
   const pays = abilities.map(canPay);
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
@@ -139,14 +153,20 @@ function statementOf(abilities: readonly ReadWriteAbility[], isAlone: boolean): 
 const canPay = ({ read, write }: ReadWriteAbility): boolean => read && write;
 
 interface PartitionFacts {
-  /** Hosts that hold a replica of the key. */
+  /** The hosts that hold a replica of the key. */
   readonly replicaHosts: readonly string[];
   readonly voterSetsFor: (hosts: readonly string[]) => Group['voterSets'];
-  /** Whether each host can serve reads and writes. Null if a majority alone decides that, as in Raft. */
+  /**
+   * Returns whether each host can serve reads and writes. Returns null if having a majority alone
+   * decides that, as in Raft.
+   */
   readonly abilitiesFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/** Returns whether each running replica on `hosts` can read and write. Null unless Raft serves reads locally. */
+/**
+ * Returns whether each running replica on `hosts` can read and write. Returns null unless Raft
+ * serves reads locally.
+ */
 function withLocalReads(
   simulation: Simulation,
   { service, key, settings }: Focus,
@@ -164,7 +184,10 @@ function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/** Whether the replicas on `hosts` can serve reads and writes, allowing for any staleness bound. */
+/**
+ * Returns whether the replicas on `hosts` can serve reads and writes. A replica whose data is older
+ * than the staleness bound can serve neither.
+ */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -213,10 +236,15 @@ export function groupsIn(
 const INNER_COLOURS = [3, 4, 5] as const;
 
 /**
- * Gives each side its colour, with the largest side first. A side's own hosts decide which colour it prefers, so that
- * it keeps that colour in every view and in later partitions: blue (2) if it has the northernmost host, else purple (1)
- * if it has the southernmost, else the colour of one of its sites. If two sides prefer the same colour, the smaller
- * takes one that is free. Colours repeat only if there are more than five sides.
+ * Assigns a colour to each side. The returned map lists the largest side first.
+ *
+ * A side's preferred colour depends only on its own hosts, so that the side keeps its colour in
+ * every view and in later partitions. The side with the northernmost host prefers blue (2), and the
+ * side with the southernmost host prefers purple (1). Any other side prefers the colour of one of
+ * its sites.
+ *
+ * If two sides prefer the same colour, the smaller side takes an unused colour. Colours repeat only
+ * if there are more than five sides.
  */
 export function patternsOf<S extends Side>(
   scenario: Scenario,
@@ -251,8 +279,8 @@ export function patternsOf<S extends Side>(
 }
 
 /**
- * The partition sides that cutting the links in `cut` would create, smallest first. Uses the replicas' current state
- * (`known`) if given, or else the scenario's settings.
+ * Returns the partition sides that cutting the links in `cut` would create, smallest first. Uses
+ * the replicas' current state (`known`) if given, or else the scenario's settings.
  */
 export function groupsOf(
   scenario: Scenario,
@@ -269,19 +297,21 @@ export function groupsOf(
     voterSetsFor: () => [(votes && service.raft?.members) || service.hosts],
     abilitiesFor: () => null,
   };
-  // Omit the text on what each side can serve if there is no partition, or if it could be wrong.
+  // Do not state what each side can serve if there is no partition, or if the prediction could be
+  // wrong.
   const silent =
     sides.length === 1 || !isPredictable(scenario, mode) || shardsOf(scenario).length > 0;
-  const patterns = patternsOf(scenario, sides);
+  const colours = patternsOf(scenario, sides);
   const abilities = new Map(sides.map((side) => [side, silent ? null : abilitiesFor(side.hosts)]));
   const paying = sides.filter((side) => abilities.get(side)?.some(canPay));
   const stated = (side: Side, deciders: Group['voterSets']): Group['ability'] => {
-    const here = abilities.get(side);
-    if (here) return here.length > 0 ? statementOf(here, paying.length === 1) : 'none';
+    const sideAbilities = abilities.get(side);
+    if (sideAbilities)
+      return sideAbilities.length > 0 ? abilityOfSide(sideAbilities, paying.length === 1) : 'none';
     if (silent || !votes) return 'none';
     return hasVoterMajority(deciders, side.hosts) ? 'can-decide' : 'cannot-decide';
   };
-  return [...patterns].toReversed().map(([side, sideColour]) => {
+  return [...colours].toReversed().map(([side, sideColour]) => {
     const voterSets = voterSetsFor(side.hosts);
     return {
       name: side.name,

@@ -32,7 +32,10 @@ export interface RunCheckpoint {
   /** The latest simulated time shown to the user so far. */
   readonly playedUntil: Micros;
   readonly branches: readonly Branch[];
-  /** Interventions removed by undo, newest last, grouped so that each group is redone together. */
+  /**
+   * The interventions that undo has removed, newest last. They are grouped, and each group is
+   * redone together.
+   */
   readonly undone: readonly (readonly Intervention[])[];
 }
 
@@ -48,15 +51,20 @@ export type UntimedIntervention = Intervention extends infer I
   : never;
 
 /**
- * In `free` play an intervention records who leads, and while `stepping` through a payment also its stop. A script's
- * interventions are recorded as they are, because it compares them with its own.
+ * How the user is playing, which decides what is recorded with an intervention. In `free` play, the
+ * intervention records which host is the leader. While `stepping` through a payment, it also
+ * records the payment's stage. A script passes no kind, so its interventions are recorded unchanged
+ * and it can compare them with its own.
  */
 export type PlayKind = 'free' | 'stepping';
 
 export type ToWorker = { readonly runId: RunId } & RunRequest;
 
 type RunRequest =
-  /** Loads a run. If `from` names an earlier run, replaces that one and reuses what it can of its simulation. */
+  /**
+   * Loads a run. If `from` names an earlier run, the new run replaces that run and reuses as much
+   * of its simulation as possible.
+   */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
    * Requests the frame at `time`. If the simulation has not got that far, the worker replies with its latest frame. For
@@ -67,7 +75,7 @@ type RunRequest =
       readonly time: Micros;
       readonly isSeek: boolean;
       readonly spareBuffer: Float64Array | null;
-      /** While the run plays, summaries come this many times more seldom than usual. */
+      /** The factor by which summaries are sent less often than usual during playback. */
       readonly slowdown?: number;
     }
   | {
@@ -86,8 +94,9 @@ type RunRequest =
       readonly play?: PlayKind;
     }
   /**
-   * Replaces this run's interventions with another run's, without validating them. Validation rejects any intervention
-   * that has no effect, and whether one has an effect can depend on the run's consistency mode.
+   * Replaces this run's interventions with another run's, without validating them. Validation would
+   * reject any intervention that has no effect, and an intervention can have an effect in one
+   * consistency mode but not in another.
    */
   | {
       readonly type: 'adopt';
@@ -101,11 +110,14 @@ type RunRequest =
   | { readonly type: 'inspect'; readonly open: boolean }
   /** Sets the service and key that the UI displays. Does not change the run. */
   | { readonly type: 'set-focus'; readonly focus: Scenario['shown'] | null }
-  /** Replaces the list of branches, after one was renamed or removed. */
+  /** Replaces the list of branches, after a branch was renamed or removed. */
   | { readonly type: 'branches'; readonly branches: readonly Branch[] }
   /** Asks for data that the current frame does not contain. A newer query of the same kind replaces this one. */
   | { readonly type: 'query'; readonly query: RunQuery }
-  /** Starts a task of replays, or with null ends them and frees their simulations. They outlive the run. */
+  /**
+   * Starts a replay task. If `request` is null, ends the tasks with this `replayId` and frees their
+   * simulations. The tasks keep running even if the run is dropped.
+   */
   | { readonly type: 'replay'; readonly replayId: number; readonly request: TaskRequest | null }
   /** `rest` suspends the run's simulation but keeps its state, `resume` continues it, and `drop` discards the run. */
   | { readonly type: 'rest' | 'resume' | 'drop' };
@@ -124,9 +136,11 @@ export type RunQuery =
   /** Cancels the pending search for the next or previous event. */
   | { readonly kind: 'no-step' }
   /**
-   * Evaluates metrics at `time`. Each string is a metric definition (`Reading`) as JSON. To list the items that a
-   * metric counted, send `{casesOf: reading}` instead. `{requestsOf: query}` lists the requests behind a figure.
-   * A `MechanismQuery` asks for what a mechanism view draws.
+   * Evaluates metrics at `time`. Each string in `readings` is the JSON of one of these:
+   * - A metric definition (`Reading`), to get its value.
+   * - `{casesOf: reading}`, to list the items that the metric counted.
+   * - `{requestsOf: query}`, to list the requests that a dashboard metric counts.
+   * - A `MechanismQuery`, to get the data for a view of the protocol's internals.
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Measures the run at the furthest moment that has been played. */
@@ -135,7 +149,7 @@ export type RunQuery =
   | { readonly kind: 'differ'; readonly branch: number; readonly run: Run; readonly time: Micros };
 
 export interface TimelineCounts {
-  /** The times at the column boundaries: one more than there are counts. */
+  /** The times at the column boundaries. There is one more boundary than there are counts. */
   readonly columnEdges: readonly Micros[];
   /** The counts are complete only up to this time; later events have not been played or simulated yet. */
   readonly completeUntil: Micros;
@@ -188,7 +202,11 @@ export interface Lookahead {
   readonly nextMoment: Micros | null;
   /** The next time at which playback should slow down for a user's operation, or null if none is known. */
   readonly nextUserMoment: Micros | null;
-  /** The user's latest payment, and its next stop. That is Infinity if it has no more, and null if none comes before `until`. */
+  /**
+   * The user's latest payment, and the next time at which stepping through it should pause.
+   * `nextStop` is Infinity if the payment has no further stage, and null if no stage comes before
+   * `until`.
+   */
   readonly payment?: { readonly sentAt: Micros; readonly nextStop: Micros | null };
 }
 
@@ -206,7 +224,10 @@ export interface FrameAnswer {
   readonly lookahead: Lookahead;
 }
 
-/** `too-many`: the run has as many interventions as a link or a file can hold. */
+/**
+ * Why an intervention was rejected. `too-many` means that the run already has as many interventions
+ * as a link or a file can hold.
+ */
 export type Refusal = InterventionRefusal | { kind: 'too-many' };
 
 /** The result of an intervention, undo or redo. If `refusal` is set, nothing changed. */
@@ -215,13 +236,20 @@ export interface InterventionResult {
   readonly checkpoint: RunCheckpoint;
 }
 
+/**
+ * Why a run cannot be simulated: the simulation threw an error (`broke`), or code that it needs
+ * failed to download (`notFetched`).
+ */
 export type RunFailure = 'broke' | 'notFetched';
 
-/** The estimated time and memory that another worker would need to simulate this run up to `until`. */
+/**
+ * The estimated time and memory that another worker would need to simulate this run up to
+ * `simulatedUntil`.
+ */
 export interface SimulationCost {
   /** The estimated real time, in milliseconds, that another worker would need to simulate the run this far. */
   readonly replayMs: number;
-  /** Number of operations in the history. Each takes about a kilobyte of memory. */
+  /** The number of operations in the history. Each takes about a kilobyte of memory. */
   readonly operationCount: number;
   readonly simulatedUntil: Micros;
 }
@@ -237,7 +265,10 @@ type RunReply =
       readonly eventLog: FeedDelta | null;
       readonly cost: SimulationCost;
     })
-  /** Progress of a seek whose frame is not ready yet: how far the run has been simulated. */
+  /**
+   * Reports the progress of a seek whose frame is not ready yet. `time` is how far the run has been
+   * simulated.
+   */
   | {
       readonly type: 'reached';
       readonly time: Micros;
@@ -273,7 +304,10 @@ export interface ComparedRunState {
   readonly violationCount: number;
   /** True if the replicas still disagree after a partition. More writes may be lost when they converge. */
   readonly isDiverged: boolean;
-  /** The displayed key's value in rupees, by replica index. Null if the key is absent or the replica is down. */
+  /**
+   * The displayed key's value in rupees, by replica index. An entry is null if the key is absent or
+   * the replica is down.
+   */
   readonly values: readonly (number | null)[];
 }
 

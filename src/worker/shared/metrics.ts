@@ -26,6 +26,7 @@ export interface ShownPeriod extends NamedPeriod {
 
 export type ShownOutcomes = Outcomes<ShownSide>;
 
+/** The counts and time series that the dashboard shows for a run. */
 export interface Figures extends RunOutcomes<ShownSide> {
   readonly time: Micros;
   readonly series: readonly OutcomeSecond[];
@@ -38,13 +39,16 @@ export interface Figures extends RunOutcomes<ShownSide> {
   readonly replicaCount: number;
 }
 
-/** The counts of the window that the user has chosen. */
+/**
+ * Returns the outcome counts for the whole run or for the latest fault's time window, as the user
+ * has chosen.
+ */
 export const outcomesIn = (
   figures: Pick<Figures, 'outcomes' | 'wholeRun'>,
   isWholeRun: boolean,
 ): ShownOutcomes => (isWholeRun ? figures.wholeRun : figures.outcomes);
 
-/** The availability of reads alone in the window of `outcomes`. */
+/** Returns the availability of reads alone, over the same time window as the given outcomes. */
 export const readsIn = ({ reads }: Figures, { window }: Outcomes): Availability =>
   window.kind === 'run' ? reads.wholeRun : reads.outcomes;
 
@@ -52,7 +56,10 @@ export const mediansIn = ({ medians }: Figures, { window }: Outcomes) =>
   window.kind === 'run' ? medians.wholeRun : medians.outcomes;
 
 export interface Metrics extends Figures, Pick<Measures, 'agree' | 'samples'> {
-  /** If a stock counter (a CRDT) was oversold, the amounts sold and available. Otherwise null. */
+  /**
+   * The amounts sold and available, if a stock counter (a CRDT) was oversold. Otherwise the value
+   * is null.
+   */
   readonly oversold: StockSales | null;
   /** True if merging has taken a CRDT value below zero on some replica. */
   readonly wentBelowZero: boolean;
@@ -94,11 +101,14 @@ export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   wentBelowZero: (meters.belowZero ?? 0) > 0,
 });
 
-const known = new WeakMap<RunSummary, Metrics>();
+const cache = new WeakMap<RunSummary, Metrics>();
 
-/** Returns a run summary's metrics. Memoized, so that it can be used in a store selector. */
+/**
+ * Returns a run summary's metrics. The result is memoized, so that this function can be used in a
+ * store selector.
+ */
 export function metricsOf(summary: RunSummary): Metrics {
-  let metrics = known.get(summary);
-  if (!metrics) known.set(summary, (metrics = metricsFrom(summary, summary.meters)));
+  let metrics = cache.get(summary);
+  if (!metrics) cache.set(summary, (metrics = metricsFrom(summary, summary.meters)));
   return metrics;
 }

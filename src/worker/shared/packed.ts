@@ -1,6 +1,10 @@
 /**
- * Packs operation records into a Float64Array, which is several times faster than structured cloning. Values common to
- * many records are sent only once.
+ * Packs operation records into a Float64Array, which is several times faster to send to the page
+ * than structured cloning.
+ *
+ * Each record takes a fixed number of array elements. A part that is not a number, such as a
+ * service name, is sent once as a template, and records refer to it by index. The `Packer` and the
+ * `Unpacker` each keep the list of templates, so every batch must be unpacked, in order.
  */
 import { unboxed } from '../../engine/internal.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/internal.ts';
@@ -12,18 +16,22 @@ type Item = readonly [number, OperationRecord];
 export interface PackedRecords {
   /** The number of `templates` that the receiver has already cached from earlier batches. */
   readonly cachedTemplateCount: number;
-  /** Shared record parts that are new in this batch. The receiver caches them; records refer to them by index. */
+  /**
+   * The shared record parts that are new in this batch. The receiver caches them, and records refer
+   * to them by index.
+   */
   readonly templates: readonly Part[];
   /** Values that only one record uses. `numbers` refers to the first as -1, the second as -2, and so on. */
   readonly unsharedParts: readonly Part[];
   readonly numbers: Float64Array;
 }
 
+/** The number of array elements that one record takes. */
 export const NUMBERS = 18;
 const ABSENT = NaN;
 /** Limits the cache of parts that records share (templates), which could otherwise grow without bound. */
-const MOST_TEMPLATES = 20_000;
-const SOME_VALUE = { id: 0, data: 0 };
+const MAX_TEMPLATES = 20_000;
+const PLACEHOLDER_VALUE = { id: 0, data: 0 };
 
 /** True if a reply's values are plain numbers. Only such replies repeat often enough to deduplicate. */
 const isPlain = ({ seen, is }: Reply): boolean =>
@@ -31,7 +39,7 @@ const isPlain = ({ seen, is }: Reply): boolean =>
 
 function templateOf(reply: Reply): Reply {
   const template = { ...reply };
-  if (reply.seen) template.seen = SOME_VALUE;
+  if (reply.seen) template.seen = PLACEHOLDER_VALUE;
   if (reply.data !== undefined) template.data = 0;
   return template;
 }
@@ -53,7 +61,7 @@ export class Packer {
       const name = JSON.stringify(part);
       const index = templateIndexByJson.get(name);
       if (index !== undefined) return index;
-      if (templateIndexByJson.size === MOST_TEMPLATES) return single(part);
+      if (templateIndexByJson.size === MAX_TEMPLATES) return single(part);
       templateIndexByJson.set(name, templateIndexByJson.size);
       return cachedTemplateCount + templates.push(part) - 1;
     };
@@ -94,8 +102,8 @@ export class Unpacker {
     const { templates } = this;
     templates.length = cachedTemplateCount;
     for (const template of added) templates.push(template);
-    let at = 0;
-    const next = (): number => unboxed(numbers[at++]!);
+    let offset = 0;
+    const next = (): number => unboxed(numbers[offset++]!);
     const maybe = (): number | undefined => {
       const number = next();
       return Number.isNaN(number) ? undefined : number;
@@ -116,7 +124,7 @@ export class Unpacker {
       return seen;
     };
     const items: Item[] = [];
-    while (at < numbers.length) {
+    while (offset < numbers.length) {
       const position = next();
       const reply = replyOf(part() as Reply | undefined, value(), maybe());
       items.push([

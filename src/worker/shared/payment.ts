@@ -1,15 +1,21 @@
 import type { Micros, OperationRecord, PaymentEffect, PaymentStop } from '../../engine/internal.ts';
 
-/** How far one payment has come. */
+/** The progress of one payment through the protocol. */
 export interface PaymentProgress {
   readonly operation: OperationRecord;
-  /** The stops that it has reached, in order. Those that coincide are one. */
+  /**
+   * The stages that the payment has reached, in order. Stages that were reached at the same time
+   * share one entry.
+   */
   readonly stops: readonly { readonly names: readonly PaymentStop[]; readonly at: Micros }[];
-  /** Set once a replica has found that the balance does not cover it. */
+  /** Set once a replica has found that the balance is too low for the payment. */
   readonly isDeclined?: true;
   readonly replicas: readonly {
     readonly host: string;
-    /** What this replica itself knows. Only one with a log learns of a commit. */
+    /**
+     * What this replica itself knows about the payment. `committed` occurs only in protocols that
+     * have a log.
+     */
     readonly knows: 'nothing' | 'held' | 'committed';
   }[];
 }

@@ -8,53 +8,87 @@ export interface Ballot {
   readonly isPreVote: boolean;
 }
 
-/** The stage of a Raft election that a majority can win. */
+/** The stage of a Raft election in which a majority of the voters can take part. */
 export type Election =
   /** No election timeout has fired yet. `host` is the leader that the followers last knew. */
   | { readonly phase: 'waiting'; readonly host: string | null }
   | {
-      /** `rivals` is a vote with several candidates for one term. */
+      /** The phase `rivals` is a vote in which several candidates compete for the same term. */
       readonly phase: 'pre-vote' | 'vote' | 'rivals' | 'elected';
       /** The candidate that is furthest ahead, or the new leader. */
       readonly host: string;
       readonly term: number;
-      /** 0 for a leader that was promoted. */
+      /**
+       * The number of votes that `host` has. It is 0 for a leader that was promoted without an
+       * election.
+       */
       readonly votes: number;
       readonly need: number;
     };
 
-/** What the faults in force add up to. The caption, the side labels and the boards all read it, and so agree. */
+/**
+ * The combined effects of the active faults. The caption and the labels of the sides and replicas
+ * are all built from this object, so they cannot contradict each other.
+ */
 export interface Situation {
   /** The hosts that have crashed or are paused. */
   readonly downHosts: readonly string[];
-  /** For each working host, which requests its replica cannot answer because it reaches no quorum. */
+  /**
+   * The requests that each running host cannot answer because its replica cannot reach a quorum.
+   */
   readonly refusedByHost?: Readonly<Record<string, 'all' | 'writes'>>;
-  /** How requests end at the hosts that answer nobody while messages are blocked, held or slow. */
+  /**
+   * The hosts that answer no requests while messages are blocked, held or delayed. Each value says
+   * whether the host refuses requests or lets them time out.
+   */
   readonly unansweredByHost?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
-  /** The followers that have recently given up on a working leader, while a cable is slow or lossy. */
+  /**
+   * The followers that have recently lost contact with a working leader because a link is slow or
+   * lossy.
+   */
   readonly hostsMissingHeartbeats?: readonly string[];
-  /** The most voters that any replica exchanges messages with, itself included. Set with `refusedByHost`. */
+  /**
+   * The largest number of voters that any replica can exchange messages with, including itself.
+   * This is set together with `refusedByHost`.
+   */
   readonly mostPeers?: number;
   /** The sites whose clients have no replica on their side of a cut. */
   readonly strandedSites?: readonly string[];
-  /** The hosts that other clients keep asking from across a cut. */
+  /**
+   * The hosts to which clients keep sending requests across a partition, although those clients
+   * have a replica on their own side.
+   */
   readonly hostsCutFromClients?: readonly string[];
   readonly election?: Election;
-  /** The latest time without a leader. Empty until it has ended. */
+  /** The latest period without a leader. The object is empty until that period has ended. */
   readonly leaderless?: Partial<LeaderlessGap>;
-  /** Of every candidate in `election`, or of its winner. */
+  /**
+   * The vote counts of every candidate in `election`, or only of the winner once the election is
+   * decided.
+   */
   readonly ballots?: readonly Ballot[];
   /** A host that has voted for two candidates in its current term. */
   readonly doubleVote?: Readonly<Record<'host' | 'first' | 'second', string> & { term: number }>;
-  /** Set under a user's protocol that exports `raftState`. `ballots` then has all its candidates. */
+  /**
+   * Set if the run uses a user's protocol that exports `raftState`. `ballots` then lists all of
+   * that protocol's candidates.
+   */
   readonly isDeclaredRaft?: true;
-  /** In a partition: how many different values of the displayed key its sides hold. */
+  /**
+   * The number of different values that the sides of a partition hold for the displayed key. It is
+   * set only during a partition.
+   */
   readonly distinctValueCount?: number;
   /** Set while most Paxos requests time out, and proposers are losing rounds to each other. */
   readonly isContended?: true;
-  /** What the confirmed payments leave in the wallet on display, once it has diverged or lost one. */
+  /**
+   * The balance that the displayed wallet should have after all confirmed payments. It is set only
+   * if the replicas have diverged or a payment was lost.
+   */
   readonly expectedBalance?: AmountRange;
-  /** The user's latest payments, if together they exceed every balance that they started from. */
+  /**
+   * The user's latest payments, if their total exceeds the highest balance that any of them read.
+   */
   readonly overspent?: {
     readonly amounts: readonly number[];
     readonly available: number;
@@ -62,6 +96,9 @@ export interface Situation {
   };
 }
 
-/** True if a slow or lossy cable, or a slow disk, can make a request miss its deadline although it has a quorum. */
+/**
+ * Returns true if a link is slow or lossy, or a disk is slow. A request can then miss its deadline
+ * even though a quorum is reachable.
+ */
 export const hasDelays = ({ fibres, hosts }: Simulation['faults']): boolean =>
   Object.keys(fibres).length > 0 || Object.values(hosts).some(({ diskExtra }) => diskExtra > 0);

@@ -6,7 +6,10 @@ export interface StockSales {
   readonly available: number;
 }
 
-/** Totals the sales of the key being viewed, or returns null if it is not a CRDT that counts a limited stock. */
+/**
+ * Totals the sales of the displayed key. Returns null unless the key is a CRDT that counts a
+ * limited stock.
+ */
 export function soldOf(
   scenario: Scenario,
   history: () => readonly OperationRecord[],

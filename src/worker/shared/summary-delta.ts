@@ -1,4 +1,7 @@
-/** Delta encoding of run summaries: their long lists mostly grow, so the worker sends only changed items. */
+/**
+ * Delta encoding of run summaries. A summary's long lists mostly just grow, so the worker sends
+ * only the items that changed.
+ */
 import type {
   FoundViolation,
   LostWrite,
@@ -31,9 +34,9 @@ export function listDelta<T>(
 ): ListDelta<T> {
   const changed: [number, T][] = [];
   if (sent !== now) {
-    for (let at = 0; at < now.length; at++) {
-      const item = now[at]!;
-      if (sent[at] !== item && !isAlike?.(sent[at], item)) changed.push([at, item]);
+    for (let index = 0; index < now.length; index++) {
+      const item = now[index]!;
+      if (sent[index] !== item && !isAlike?.(sent[index], item)) changed.push([index, item]);
     }
   }
   return { length: now.length, changed };
@@ -46,7 +49,7 @@ export function applyListDelta<T>(
 ): readonly T[] {
   if (changed.length === 0 && length === before.length) return before;
   const now = before.slice(0, length);
-  for (const [at, item] of changed) now[at] = item;
+  for (const [index, item] of changed) now[index] = item;
   return now;
 }
 

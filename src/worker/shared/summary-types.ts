@@ -33,11 +33,17 @@ import type { PaymentProgress, UnansweredPayment } from './payment.ts';
 
 /** A saved alternative run, created when the user intervenes at an earlier time, undoes or changes the mode. */
 export interface Branch {
-  /** From 1, in order of creation. */
+  /** The branch's id. Ids start at 1 and increase in order of creation. */
   readonly id: number;
-  /** Its number in the list, if that must outlast the branches before it. Otherwise the number follows from its age. */
+  /**
+   * A fixed number for the branch in the list, so that the number stays the same when earlier
+   * branches are removed. If it is absent, branches are numbered by age.
+   */
   readonly number?: number;
-  /** The user's name for the branch. If null, the UI labels it by how it differs from the displayed run. */
+  /**
+   * The user's name for the branch. If the name is null, the UI labels the branch by how it differs
+   * from the displayed run.
+   */
   readonly name: string | null;
   readonly run: Run;
   /** The playhead when the user left this branch. `shownUntil` is the furthest time played in it. */
@@ -45,7 +51,10 @@ export interface Branch {
   readonly shownUntil: Micros;
 }
 
-/** A partition side: hosts that can reach each other. A single group means that there is no partition. */
+/**
+ * One side of a partition: a set of hosts that can reach each other. If a run has only one side,
+ * there is no partition.
+ */
 export interface Group {
   /** The side's name, such as 'south', if the scenario defines one; otherwise the names of its sites. */
   readonly name: string;
@@ -60,9 +69,12 @@ export interface Group {
 }
 
 export interface RepairedSide extends Group {
-  /** How many of the window's lost writes this side had acknowledged. */
+  /**
+   * The number of writes that this side acknowledged and that were lost in the measured time
+   * window.
+   */
   readonly lostWriteCount: number;
-  /** The first few of them, the user's own first. */
+  /** A few of this side's lost writes, with the user's own writes first. */
   readonly exampleWrites: readonly OperationRecord[];
 }
 
@@ -71,16 +83,28 @@ export interface Phone {
   readonly client: string;
   readonly name: string;
   readonly key: Key;
-  /** The last balance reported to the client, at simulated time `repliedAt`. Null before any reply. */
+  /**
+   * The last balance that was reported to the client, at the simulated time `repliedAt`. It is null
+   * if the client knows no value.
+   */
   readonly balance: number | null;
-  /** The last value reported to the client, if it is not a plain number (e.g. a list or text). Otherwise null. */
+  /**
+   * The last value reported to the client, if it is not a plain number, such as a list or a text.
+   * For a number, this field is null.
+   */
   readonly displayValue: DisplayValue | null;
   readonly repliedAt: Micros | null;
-  /** The time up to which the client's last value was known to be current. Absent if replies carry no age. */
+  /**
+   * The time up to which the client's last value was known to be current. The field is absent if
+   * replies do not report their age.
+   */
   readonly asOf?: Micros;
   /** The client's last operation on its key. `outcome` is null while it is in progress. */
   readonly lastOperation: OperationRecord | null;
-  /** How the engine judges `lastOperation`, once that has ended. Only the simulator knows this. */
+  /**
+   * The engine's verdict on `lastOperation`, once that operation has finished. Only the simulator
+   * knows this, not the client.
+   */
   readonly judged?: Pick<JudgedRequest, 'outcome' | 'shouldBe'>;
   /** True if the client is still waiting for a reply about a key other than `key`. */
   readonly awaitsOtherKey?: true;
@@ -112,7 +136,7 @@ export type Meters = Omit<
 /** Everything that the UI shows about a run, except the map's animation frames. */
 export interface RunSummary extends Situation, Holdings, Figures {
   readonly prefixHash: number;
-  /** A safeguard that has acted since the latest fault, and where. */
+  /** A safeguard that has acted since the latest fault, and the host on which it acted. */
   readonly safeguard?: {
     readonly id: 'preVote' | 'checkQuorum' | 'higherTerm' | 'raisedTimestamps';
     readonly host: string;
@@ -125,7 +149,10 @@ export interface RunSummary extends Situation, Holdings, Figures {
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
   readonly stuckSince: Micros | null;
-  /** Availability over the whole run, under each of three formal definitions: total, sticky and majority availability. */
+  /**
+   * The availability over the whole run, under each of three formal definitions: total, sticky and
+   * majority availability.
+   */
   readonly formalAvailability: Measures['formal'];
   /** The reads of the last ten seconds, and how many of them were fresh. */
   readonly freshness: Measures['freshness'];
@@ -134,15 +161,18 @@ export interface RunSummary extends Situation, Holdings, Figures {
    * replicas converge after a heal.
    */
   readonly epoch: Measures['epoch'];
-  /** For a stock counter (a CRDT), the amounts sold and available. Otherwise null. */
+  /**
+   * The amounts sold and available, for a stock counter (a CRDT). For other data types, the value
+   * is null.
+   */
   readonly stockSales: StockSales | null;
   /** Maps the id of each cut link to where it was cut, in thousandths of the link's length. */
   readonly cutPositions: Readonly<Record<string, number>>;
   /** The start of the current period with at least one link cut, or null if no link is cut now. */
   readonly cutSince: Micros | null;
   /**
-   * Each replica's displayed value, for non-numeric data types. Null for numbers, which the UI reads from the animation
-   * frame.
+   * Each replica's displayed value, for non-numeric data types. For numbers this field is null,
+   * because the UI reads those from the map's frame.
    */
   readonly displayValues: readonly (DisplayValue | null)[] | null;
   /**
@@ -150,25 +180,41 @@ export interface RunSummary extends Situation, Holdings, Figures {
    * it would refuse the read. Present only if the map shows read results.
    */
   readonly readStatuses?: readonly (ReplicaReadStatus | null)[];
-  /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
+  /**
+   * Each host's role and replication lag. This is set only if the service has non-voting replicas
+   * or had a forced failover.
+   */
   readonly replication?: Readonly<Record<string, ReplicationRole>>;
-  /** Hosts that hold a replica of the key being viewed. */
+  /** The hosts that hold a replica of the displayed key. */
   readonly replicaHosts: readonly string[];
   readonly groups: readonly Group[];
-  /** For a while after a partition is repaired: the links that were cut, and its sides. */
+  /**
+   * The links that were cut and the sides of the latest partition. This is set only for a short
+   * time after the partition is repaired.
+   */
   readonly recentRepair?: {
     readonly cut: readonly string[];
     readonly sides: readonly RepairedSide[];
   };
-  /** For each side of a partition that has taken payments, the balance before them. */
+  /**
+   * The balance that each side of a partition had before its payments. Sides without payments are
+   * omitted.
+   */
   readonly startBalanceBySide?: Readonly<Record<string, number>>;
   /**
-   * The latest changes made by adaptive policies. Set only if the displayed service has a policy, even a disabled one.
+   * The latest changes made by adaptive policies. This is set only if the displayed service has a
+   * policy, even if the policy is disabled.
    */
   readonly policyChanges?: readonly PolicyChange[];
-  /** The interventions that did nothing or went wrong: the count, and the gravest or else the latest of them. */
+  /**
+   * The number of interventions that had no effect or went wrong, and one warning to show. That
+   * warning is about a lost quorum if there is one, and is otherwise the latest.
+   */
   readonly interventionWarnings?: { readonly count: number; readonly warning: InterventionWarning };
-  /** Requests skipped because their client was busy: the count, and the first one's client and time. */
+  /**
+   * The number of requests that were skipped because their client was busy, and the client and time
+   * of the first such request.
+   */
   readonly skippedRequests?: {
     readonly count: number;
     readonly client: string;
@@ -185,24 +231,42 @@ export interface RunSummary extends Situation, Holdings, Figures {
   /** The current mode if it was switched mid-run, otherwise null. */
   readonly switchedMode: Mode | null;
   readonly phones: readonly Phone[];
-  /** The request that each client completed last, by the client's index. Absent until the worker first replies. */
+  /**
+   * The request that each client completed last, by the client's index. The field is absent until
+   * the worker first replies.
+   */
   readonly lastRequests?: readonly (LastRequest | null)[];
   /** Active faults other than cuts and crashes. */
   readonly faults: Faults;
-  /** Present only if the displayed service runs or takes part in multi-step transactions. */
+  /**
+   * The state of the multi-step transactions. This is set only if the displayed service runs or
+   * takes part in such transactions.
+   */
   readonly flows?: FlowsSeen;
   readonly blockTree?: BlockTree;
   readonly leader: string | null;
-  /** Absent while every intervention was played as it is listed. */
+  /**
+   * The hosts and times at which the interventions actually took effect. The field is absent as
+   * long as every intervention took effect exactly as recorded.
+   */
   readonly resolution?: Resolution;
-  /** A machine that one of the window's faults is aimed at, and that this layout lacks. */
+  /**
+   * A host that a fault in the measured time window targets, but that does not exist in the current
+   * replica layout.
+   */
   readonly absentTarget?: string;
   /** The user's latest request, if it is a payment from the wallet on display. */
   readonly payment?: PaymentProgress;
-  /** What became of the user's latest payment that got no answer, unless they have made a request since. */
+  /**
+   * The actual effect of the user's latest payment that got no reply. The field is absent once the
+   * user has made another request.
+   */
   readonly unansweredPayment?: UnansweredPayment;
   readonly meters: Meters;
-  /** While a user's request waits for a quorum: how many replies the replica `host` has and needs. Otherwise null. */
+  /**
+   * The number of replies that the replica `host` has and needs, while a request of the user's
+   * waits for a quorum. At other times the value is null.
+   */
   readonly quorumProgress: {
     readonly host: string;
     readonly have: number;
@@ -220,9 +284,12 @@ export type ReplicationRole =
   | { readonly role: 'primary'; readonly primaryCount: number }
   | { readonly role: 'follower'; readonly lag: ReplicationLag | null };
 
-/** The event log up to the playhead, oldest line first. Sent only while its panel is open. */
+/**
+ * The event log up to the playhead, oldest line first. The worker sends it only while its panel is
+ * open.
+ */
 export interface Feed {
-  /** Serial number of the oldest retained line; earlier ones were discarded. */
+  /** The serial number of the oldest retained line. Earlier lines were discarded. */
   readonly firstSerial: number;
   readonly lines: readonly LogEvent[];
 }
@@ -231,13 +298,16 @@ export interface InspectedReplica {
   readonly service: string;
   readonly host: string;
   readonly up: boolean;
-  /** Number of journal records synced to disk. */
+  /** The number of journal records that have been synced to disk. */
   readonly syncedRecords: number;
-  /** The replica's in-memory state. Null while it is down, when only its journal remains. */
+  /**
+   * The replica's in-memory state. It is null while the replica is down, when only its journal
+   * remains.
+   */
   readonly inspection: ReplicaInspection | null;
 }
 
-/** All replicas' state at one time. Sent only while the inspector is open. */
+/** The state of all replicas at one time. The worker sends it only while the inspector is open. */
 export interface ServiceInspection {
   readonly time: Micros;
   readonly replicas: readonly InspectedReplica[];
@@ -251,15 +321,19 @@ export interface ServiceSign {
   readonly key: Key;
   /** The kind of value shown. With `unfinished`, the value is the number of transactions in progress. */
   readonly valueKind: StoredValueKind | 'unfinished';
-  /** Null while the host is down. */
+  /** The value to show, or null while the host is down. */
   readonly value: number | null;
 }
 
+/** Extra details that the map shows for each host. */
 export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /** For each host, the sum of the acknowledged writes that its counter lacks. Omits hosts less than 1 s behind. */
+  /**
+   * The sum of the acknowledged writes that each host's counter lacks. Hosts that are less than 1 s
+   * behind are omitted.
+   */
   readonly missingAmountByHost?: Readonly<Record<string, number>>;
   /** For each host, the keys whose value on that host is negative. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;

@@ -8,7 +8,10 @@ export interface Sample {
   readonly times: readonly Micros[];
 }
 
-/** For each of `Sample.times`, the metrics' values by name. Null if the run could not be simulated. */
+/**
+ * The metrics' values by name, for each time in `Sample.times`. The whole result is null if the run
+ * could not be simulated.
+ */
 export type Sampled = readonly Readonly<Record<string, number | null>>[] | null;
 
 export function measureSample({ run, readings, times }: Sample): Sampled {
@@ -19,7 +22,8 @@ export function measureSample({ run, readings, times }: Sample): Sampled {
       return valuesOf(readings, simulation);
     });
   } catch {
-    // Invalid settings fail only this sample, not the others.
+    // Return null instead of throwing, so that invalid settings fail only this sample and not the
+    // others.
     return null;
   }
 }

@@ -5,7 +5,7 @@ import type { TaskLoader } from './task-loaders.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-export function listen(): (request: TaskRequest) => void {
+export function createMessageHandler(): (request: TaskRequest) => void {
   const tables = new Map<TaskLoader, TaskTable>();
 
   async function tableOf(name: string): Promise<TaskTable> {
@@ -24,6 +24,7 @@ export function listen(): (request: TaskRequest) => void {
     await serveTask(tasks, request, (reply) => self.postMessage(reply, []));
   }
 
-  // If a download fails, the page gets an error event, as it does when the worker's own script cannot be fetched.
+  // Report a failed download to the page as an error event, just as if the worker's own script
+  // could not be fetched.
   return (request) => void serve(request).catch((error: unknown) => self.reportError(error));
 }

@@ -6,11 +6,14 @@ import { shivizLog } from '../../formats/history/shiviz.ts';
 
 export interface TraceFileInput {
   readonly run: Run;
-  /** `json` for Perfetto, which gets the run from its start. `log` for ShiViz, which gets it from `from`. */
+  /**
+   * The file format. `json` is a trace for Perfetto, which covers the run from its start. `log` is
+   * a log for ShiViz, which covers the run from the time `from`.
+   */
   readonly format: 'json' | 'log';
   readonly from: Micros;
   readonly until: Micros;
-  /** Display names of clients and hosts, by id. */
+  /** The display names of the clients and hosts, by id. */
   readonly names: TraceNames;
 }
 
