@@ -1,4 +1,8 @@
-/** The first of the positions from `from` up to `end` that passes `test`, or `end`. All later ones must pass too. */
+/**
+ * Finds by binary search the first index from `from` up to, but not including, `end` for which
+ * `test` returns true. Returns `end` if there is no such index. Once `test` is true for an index,
+ * it must be true for all later indices.
+ */
 export function firstWhere(from: number, end: number, test: (position: number) => boolean): number {
   let low = from;
   let high = end;

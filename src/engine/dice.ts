@@ -1,21 +1,24 @@
 /** Seeded PRNG for generating random test runs. The simulation itself uses a separate PRNG, in the kernel. */
 import { mix32 } from './causality/hash.ts';
 
-const GOLDEN = 0x9e3779b9;
+const GOLDEN_RATIO = 0x9e3779b9;
 
 export class SeededRandom {
   private state: number;
 
   constructor(seed: number, stream = 0) {
-    // Mix so that adjacent seeds diverge at once. A seed may have up to 53 bits.
-    this.state = mix32((seed >>> 0) ^ mix32(Math.floor(seed / 2 ** 32) + GOLDEN + stream));
+    // Hash the seed, so that adjacent seeds give unrelated sequences from the first number on. A
+    // seed may have up to 53 bits.
+    this.state = mix32((seed >>> 0) ^ mix32(Math.floor(seed / 2 ** 32) + GOLDEN_RATIO + stream));
   }
 
+  /** Returns a random integer that is at least 0 and less than `limit`. */
   integerBelow(limit: number): number {
-    this.state = mix32(this.state + GOLDEN);
+    this.state = mix32(this.state + GOLDEN_RATIO);
     return Math.floor((this.state / 2 ** 32) * limit);
   }
 
+  /** Returns a random integer from `min` to `max`, both included. */
   between(min: number, max: number): number {
     return min + this.integerBelow(max - min + 1);
   }
@@ -28,8 +31,9 @@ export class SeededRandom {
     return items[this.integerBelow(items.length)]!;
   }
 
+  /** Returns a random subset of `items`, which always has at least one item. */
   subsetOf<Item>(items: readonly Item[]): Item[] {
-    const sure = this.integerBelow(items.length);
-    return items.filter((_, at) => at === sure || this.chance(50));
+    const requiredIndex = this.integerBelow(items.length);
+    return items.filter((_, at) => at === requiredIndex || this.chance(50));
   }
 }

@@ -1,3 +1,8 @@
+/**
+ * Re-exports the parts of the engine that the page and the command line use. Unlike the public
+ * library (src/library.ts), this list may change at any time.
+ */
+
 /** The engine as the page and the command line import it. Unlike the library (index.ts), it may change at any time. */
 export * from './analysis/index.ts';
 export * from './checker/index.ts';

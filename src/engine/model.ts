@@ -27,16 +27,20 @@ const ORDINALS = 2 ** 24;
 export function operationId(client: ClientId, ordinal: number): OperationId {
   return (client + 1) * ORDINALS + ordinal;
 }
-/** The client that issued an operation; -1 for `INITIAL`. */
+/** Returns the client that issued an operation, or -1 for `INITIAL`. */
 export function clientOf(id: OperationId): ClientId {
   return Math.floor(id / ORDINALS) - 1;
 }
+/** Returns the 0-based number of an operation among the operations of its client. */
 export function ordinalOf(id: OperationId): number {
   // Avoids `%`, which is many times slower than division for ids beyond 32 bits.
   return id - Math.floor(id / ORDINALS) * ORDINALS;
 }
 
-/** Client indices from this value up are reserved for services that call other services. */
+/**
+ * The first client index that is reserved for services that call other services. Real clients have
+ * lower indices.
+ */
 export const CALLERS = 2 ** 20;
 /** Number of ids reserved for the service-to-service calls made for each client operation. */
 export const STEPS = 16;
@@ -50,21 +54,30 @@ const FIRST_CALL = (CALLERS + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
-/** The key's content as a reply reports it. Null if the request was not served. */
+/** Returns the key's content as a reply reports it, or null if the request was not served. */
 export function contentInReply({ outcome, seen, data, is }: Reply): Content | null {
   if (outcome !== 'ok' && outcome !== 'declined') return null;
   return is === undefined ? (seen ?? null) : { data: data ?? null, is };
 }
 
-/** Stores `time` as a 32-bit integer if it fits. V8 boxes floats, which makes a record a third larger. */
+/**
+ * Returns `time` unchanged, but represented as a 32-bit integer if it fits. V8 stores a float field
+ * as a separate heap object, which makes a record a third larger.
+ */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
-/** Returns `list` plus `item` in an array of exact size; `[...list, item]` over-allocates. */
+/**
+ * Returns a copy of `list` with `item` added at the end. Unlike `[...list, item]`, it allocates no
+ * spare capacity.
+ */
 export function appended<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : list.toSpliced(list.length, 0, item);
 }
 
-/** Throws because the engine broke one of its own invariants. `values` show how. See run/assertions.ts. */
+/**
+ * A function that throws because the engine broke one of its own invariants. `values` holds the
+ * data to include in the error. See run/assertions.ts.
+ */
 export type FailAssertion = (invariant: string, values: object) => never;
 
 export type Json =
@@ -84,18 +97,28 @@ export interface Content {
 }
 
 /**
- * True if `data` is the content's only field. Callers can then copy that field alone, which is much faster than an
- * object spread.
+ * Returns true if `data` is the content's only field. Callers can then copy that field alone, which
+ * is much faster than an object spread.
  */
 export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
 
+/** One version of a key: its content and its id. */
 export interface Value extends Content {
   readonly id: VersionId;
-  /** For a CRDT: a hash of all merged changes. Needed because `id` names only the latest one. */
+  /**
+   * For a CRDT, a hash of all the changes merged into this value. It is needed because `id`
+   * identifies only the latest change.
+   */
   readonly mark?: number;
-  /** Under a user's protocol: the amount that the clients' requests lead to, if the code made `data` differ from it. */
+  /**
+   * The amount that the clients' requests should have produced. It is set only if a protocol
+   * written by the user stored a different amount in `data`.
+   */
   readonly derived?: number | null;
-  /** Under a user's protocol that applied an update to its own result: the amount after the first time. */
+  /**
+   * The amount that would have resulted from applying an update only once. It is set only if a
+   * protocol written by the user applied the update again to its own result.
+   */
   readonly appliedOnce?: number | null;
 }
 
@@ -107,6 +130,7 @@ export type Operation =
   | { readonly f: 'update'; readonly key: Key; readonly change: Change }
   | { readonly f: 'cas'; readonly key: Key; readonly expected: VersionId; readonly data: number };
 
+/** The modification that an `update` operation makes to a key's value. */
 export type Change =
   /** Subtracts `amount` rupees; declined if the balance would go below zero. */
   | { readonly kind: 'pay'; readonly amount: number }
@@ -115,7 +139,10 @@ export type Change =
   /** An operation specific to the key's data type, such as adding an item to a set. */
   | { readonly kind: 'act'; readonly name: string; readonly fields: ChangeFields };
 
-/** The rupees that a change adds or subtracts; 0 for a type-specific operation (`act`). */
+/**
+ * Returns the rupees that a change adds or subtracts, or 0 for an operation that is specific to a
+ * data type (`act`).
+ */
 export const amountOf = (change: Change | Replacement): number =>
   change.kind === 'act' ? 0 : change.amount;
 
@@ -146,19 +173,23 @@ export interface Request {
 }
 
 /**
- * `declined`: the request was processed and the answer was no. `failed`: it was refused before it had any effect.
- * `unknown`: it may or may not take effect.
+ * The result of a client operation. `declined` means that the request was processed and the answer
+ * was no. `failed` means that it was refused before it had any effect. `unknown` means that it may
+ * or may not take effect.
  */
 export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
 
-/** The reason for an outcome other than `ok`. Each reason needs a description in i18n/. */
+/**
+ * The reason for an outcome other than `ok`. Each reason needs a description in the page's
+ * translated texts.
+ */
 export type Why =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
   | 'stepped-down' // Raft: the leader lost its majority. Reads fail; logged writes may still commit.
   | 'no-quorum' // Dynamo: the coordinator believed that too few replicas were alive, so it did not send them the request.
   | 'too-old' // The replica's data may violate the staleness bound, or be older than what the client has seen.
   | 'timed-out' // No reply, or too few acknowledgements, before the deadline.
-  | 'overload' //         A bounded queue was full.
+  | 'overload' // A bounded queue was full.
   | 'mismatch' // Compare-and-set found a different version.
   | 'insufficient' // Declined: the balance is too low.
   | 'partition-limit' // The replica has reached its limit on payments that other replicas have not confirmed.
@@ -168,7 +199,7 @@ export type Why =
   | 'unsupported'
   | 'switched' // The service switched mode before it replied.
   | 'breaker-open' // The circuit breaker is open because a required service timed out recently.
-  | 'policy' // A policy rule active at this replica refuses all client requests.
+  | 'policy' // A policy rule that is active at this replica refuses all client requests.
   | 'replica-down'; // The client's replica was down or refused the connection.
 
 export interface Reply {
@@ -179,21 +210,33 @@ export interface Reply {
   /** The data written by an acknowledged write or update. Its version id is the request id. */
   readonly data?: number;
   readonly is?: Json;
-  /** Upper bound on a read's staleness when the reply was sent. Absent if disabled or unknown. */
+  /**
+   * An upper bound on how stale a read's value was when the reply was sent. It is absent if
+   * staleness bounds are disabled or the bound is unknown.
+   */
   readonly age?: Micros;
   /** The log position that this reply reflects, if the service provides session guarantees. */
   readonly position?: LogPosition;
   /** The replicas whose state this reply is based on. Used to explain violations; hidden from the checkers. */
   readonly answeredBy: readonly ReplicaId[];
-  /** On failure for lack of a quorum: the replicas reached, the total, and the number needed. */
+  /**
+   * Set if the request failed for lack of a quorum. It gives the number of replicas reached
+   * (`have`), the total (`of`) and the number required (`need`).
+   */
   readonly gathered?: { readonly have: number; readonly of: number; readonly need: number };
-  /** On failure with `size-limit`: the number of entries that the key can hold. */
+  /**
+   * The number of entries that the key can hold. It is set if the request failed with `size-limit`.
+   */
   readonly limit?: number;
 }
 
 /** A message's purpose. It determines the message's shape on the map and helps seed its delay and loss. */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
+/**
+ * The types that each protocol defines for itself. `Protocol`, `Input` and `Out` are generic over
+ * them.
+ */
 export interface ProtocolTypes {
   State: object;
   Config: object;
@@ -236,7 +279,10 @@ export type Input<T extends ProtocolTypes> =
       readonly now: Micros;
       readonly steady?: Micros;
       readonly members: readonly ReplicaId[];
-      /** The request's sequence number, starting at 1. Defaults to one more than the highest the replica has seen. */
+      /**
+       * The request's sequence number, starting at 1. It defaults to the highest number that the
+       * replica has seen, plus 1.
+       */
       readonly order?: number;
     }
   | {
@@ -250,7 +296,7 @@ export type Input<T extends ProtocolTypes> =
       readonly delay: Micros;
       /** Sequence number of this takeover request. Always positive; later requests have higher numbers. */
       readonly order?: number;
-      /** The highest epoch on any replica. The takeover starts a new epoch above it. */
+      /** The highest epoch on any replica. The takeover starts a higher epoch than this. */
       readonly after?: number;
       /**
        * Set if the current leader is using this forced takeover only to change the voters. A concurrent takeover by
@@ -315,6 +361,7 @@ export interface Out<T extends ProtocolTypes> {
   call(service: string, request: Request, attempt: number, era: number): void;
 }
 
+/** A summary of a replica's state that has the same form for every protocol. */
 export interface ReplicaFacts {
   readonly role: 'leader' | 'follower' | 'candidate' | 'member';
   readonly term: number;
@@ -335,19 +382,30 @@ export interface HeldVersion {
   readonly stamp: readonly [number, number];
   /** The version that an update or compare-and-set read, if the protocol records it. */
   readonly seen?: Value | null;
-  /** For a CRDT: the version vector of the merged changes. If present, compare versions by this and not by `stamp`. */
+  /**
+   * For a CRDT, the version vector of the merged changes. If it is present, versions must be
+   * compared by it and not by `stamp`.
+   */
   readonly merged?: readonly number[];
 }
 
-/** The groups of voters that must each give a majority: one normally, two in Raft's joint consensus. */
+/**
+ * The groups of voters that must each give a majority. There is normally one group, and there are
+ * two during Raft's joint consensus.
+ */
 export interface VoterGroups {
   readonly groups: readonly (readonly ReplicaId[])[];
+  /**
+   * The log index at which this set of voters took effect. It is 0 for protocols whose voters never
+   * change.
+   */
   readonly since: number;
 }
 
 /**
- * How replicas agree. `log`: they apply a leader's log. `versions`: the newer version of each key wins. `blocks`: they
- * build a chain of blocks, without a lasting leader.
+ * The way in which a protocol's replicas agree. With `log`, they apply a leader's log. With
+ * `versions`, the newer version of each key wins. With `blocks`, they build a chain of blocks,
+ * without a lasting leader.
  */
 export type AgreesBy = 'log' | 'versions' | 'blocks';
 
@@ -362,30 +420,51 @@ interface ReplicaStorage<T extends ProtocolTypes> {
   readonly journal: readonly T['Record'][];
 }
 
-/** Inspects a log that can fork and roll back, as after a forced failover or in a blockchain. */
+/**
+ * Functions that inspect a log that can fork and roll back, as after a forced failover or in a
+ * blockchain.
+ */
 export interface Branches<T extends ProtocolTypes> {
   /** Ranks this replica's branch of the log: the highest rank wins. Returns 0 if the log cannot fork yet. */
   rank(replica: ReplicaStorage<T>): number;
-  /** The client operation ids in this replica's log from index `from` on, in order, including those in a snapshot. */
+  /**
+   * Returns the ids of the client operations in this replica's log from index `from` on, in order,
+   * including operations that a snapshot covers.
+   */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
-  /** Those of them that this replica knows to have had no effect on its branch. */
+  /**
+   * Returns the ids of the operations in this replica's log that the replica knows had no effect on
+   * its branch.
+   */
   rejected?(replica: ReplicaStorage<T>): readonly OperationId[];
 }
 
 export interface LogEntry {
   readonly term: number;
-  /** Absent from the entries that the protocol writes for itself. */
+  /**
+   * The client request in this entry. It is absent from entries that the protocol writes for its
+   * own purposes.
+   */
   readonly request?: Pick<Request, 'id'>;
 }
 
-/** `entries` starts at index `first`. It is only ever appended to, so a shallow copy of a log stays as it was. */
+/**
+ * A replica's log, in which `entries[0]` has the log index `first`. The `entries` array is only
+ * ever appended to, so a shallow copy of this object still describes the log as it was when it was
+ * copied.
+ */
 export interface ReplicaLog {
   readonly entries: readonly LogEntry[];
   readonly first: number;
-  /** The last index plus one. */
+  /** The index of the log's last entry, plus 1. */
   readonly length: number;
 }
 
+/**
+ * The interface that every replication protocol implements. The kernel runs a protocol with `boot`,
+ * `step` and `clone`. The other methods describe its messages and state, for the network model, the
+ * metrics and the page.
+ */
 export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Rebuilds a replica from its journal (empty on first start). A `started` input follows. */
   boot(self: ReplicaId, config: T['Config'], journal: readonly T['Record'][]): T['State'];
@@ -393,21 +472,31 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   step(state: T['State'], input: Input<T>, config: T['Config'], out: Out<T>): void;
   /** Copies the state's containers and shares the immutable values inside them. */
   clone(state: T['State']): T['State'];
-  /** The message's modelled size on the wire, in bytes. */
+  /** Returns the message's modelled size on the wire, in bytes. */
   bytes(message: T['Message']): number;
   messageClass(message: T['Message']): MessageClass;
   /**
-   * The time that a host needs to process this message; 0 bypasses the host's queue. Defaults to `unit`, the time for
-   * one client request.
+   * Returns the time that a host needs to process this message. A time of 0 lets the message bypass
+   * the host's queue. Without this method, every message takes `unit`, the time for one client
+   * request.
    */
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
-  /** The reply to send when a full queue rejects this message; null for none. */
+  /** Returns the reply to send when a full queue rejects this message, or null to send no reply. */
   refusal?(message: T['Message']): T['Message'] | null;
-  /** True if the network must never duplicate this message. A duplicated request could be both refused and applied. */
+  /**
+   * Returns true if the network must never duplicate this message. A duplicated request could be
+   * both refused and applied.
+   */
   once?(message: T['Message']): boolean;
-  /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
+  /**
+   * Returns the versions that this message carries, which are used to find the causes of stale
+   * reads. The list is usually empty.
+   */
   carries(message: T['Message']): readonly VersionId[];
-  /** The client operation this message serves, or 0 (heartbeats, votes, background repair). */
+  /**
+   * Returns the id of the client operation that this message serves, or 0 for background traffic
+   * such as heartbeats, votes and repair.
+   */
   serves(message: T['Message']): OperationId;
   /**
    * Speeds up trace hashing by listing a message's top-level numeric fields in order, with `true` as 1. If it returns
@@ -415,37 +504,70 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
-  /** Absent or undefined if the protocol keeps no log, or does not say where. */
+  /**
+   * Returns the replica's log. The method is absent, or returns undefined, if the protocol has no
+   * log or does not expose it.
+   */
   log?(state: T['State']): ReplicaLog | undefined;
-  /** What applying a client's latest request gave, if this replica keeps that to answer a retry. */
+  /**
+   * Returns the result of a client's latest request, if this replica has stored that result in
+   * order to answer a retry.
+   */
   replyTo?(state: T['State'], id: OperationId): Reply | undefined;
-  /** The kernel's name of the running election timer, if that is not `election`. */
+  /**
+   * Returns the name under which the kernel knows the running election timer. It is needed only if
+   * that name is not `election`.
+   */
   electionTimer?(state: T['State']): string | undefined;
-  /** True if this replica owns the key, as opposed to merely storing hints for it. */
+  /** Returns true if this replica owns the key, as opposed to merely storing hints for it. */
   responsible(state: T['State'], key: Key): boolean;
-  /** The replicas that, in this replica's view, count towards a majority: Raft's voters or Dynamo's key owners. */
+  /**
+   * Returns the replicas that, in this replica's view, count towards a majority: Raft's voters or
+   * Dynamo's key owners.
+   */
   deciders(state: T['State'], key: Key): VoterGroups;
-  /** The value a key has on this replica (Raft: applied; Dynamo: local store). */
+  /**
+   * Returns the value that a key has on this replica: the applied value under Raft, or the value in
+   * the local store under Dynamo.
+   */
   held(state: T['State'], key: Key): Value;
-  /** The keys whose value the last `step` call changed. If absent, any key may have changed. */
+  /**
+   * Returns the keys whose value the last `step` call changed. If this method is absent, callers
+   * assume that any key may have changed.
+   */
   changed?(state: T['State']): readonly Key[];
-  /** The versions that the last `step` made, oldest first. Needed only if it may make some that it does not hold. */
+  /**
+   * Returns the versions that the last `step` call created, oldest first. It is needed only if a
+   * step can create versions that the replica does not store.
+   */
   created?(state: T['State']): readonly HeldVersion[];
-  /** After a switch to Raft, the earlier version of `key` that the log starts from. */
+  /**
+   * Returns the version that `key` had when the service switched to Raft, which is the version that
+   * the log starts from.
+   */
   inherited?(state: T['State'], key: Key): VersionId | undefined;
-  /** All versions that this replica holds, excluding hints (Raft: applied state; Dynamo: store). */
+  /**
+   * Returns all versions that this replica holds, excluding hints: the applied state under Raft, or
+   * the local store under Dynamo.
+   */
   versions(state: T['State']): readonly HeldVersion[];
-  /** Optional fast lookup of one key's entry in `versions`. */
+  /** Returns the entry that `versions` has for one key, without building the whole list. */
   versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
-  /** Hinted handoff: versions held for other replicas. Raft has them only while migrating after a mode switch. */
+  /**
+   * Returns the hints that this replica stores for other replicas (hinted handoff). Raft has hints
+   * only while it migrates data after a mode switch.
+   */
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
   /**
-   * The voters named in the latest membership change that this replica knows of. Absent if the protocol has no
-   * membership changes.
+   * Returns the voters named in the latest membership change that this replica knows of. This
+   * method is absent if the protocol has no membership changes.
    */
   wanted?(state: T['State']): readonly ReplicaId[];
-  /** How the protocol's log can fork, e.g. in a blockchain. Absent if it never rolls back an applied entry. */
+  /**
+   * Functions that inspect the forks of the protocol's log, as in a blockchain. They are absent if
+   * the protocol never rolls back an applied entry.
+   */
   readonly branches?: Branches<T>;
 }

@@ -1,10 +1,16 @@
-/** The kernel's own invariants. run/assertions.ts switches them on, so the page's bundle has only the calls. */
+/**
+ * Checks of the kernel's own invariants. They are switched on by run/assertions.ts, only in tests
+ * and random testing, so the page's bundle contains the calls to the checks but not their code.
+ */
 import type { FailAssertion, Micros } from '../model.ts';
 import type { Flight, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec } from './spec.ts';
 
 export interface KernelAssertions {
-  /** Called before a kernel takes steps. Returns the function to call afterwards, even if a step threw. */
+  /**
+   * Marks the start of a batch of events that a kernel is about to process. Returns a function that
+   * the kernel must call after the batch, even if an event threw.
+   */
   enter(spec: KernelSpec, clock: { readonly now: Micros }): () => void;
   advancing(now: Micros, to: Micros): void;
   scheduling(now: Micros, at: Micros): void;
@@ -14,16 +20,21 @@ export interface KernelAssertions {
   syncing(replica: { readonly slot: Slot; readonly appended: number }, synced: number): void;
 }
 
+/** Holds the checks that every kernel runs. `active` is null while assertions are switched off. */
 export const kernelAssertions: { active: KernelAssertions | null } = { active: null };
 
-/** `at` is told which replica the current event concerns, or a negative number if none does. */
+/**
+ * Creates the kernel's invariant checks. They call `fail` when an invariant is broken. So that a
+ * failure can name the replica, they call `setCurrentReplica` with the index of the replica that
+ * the current event concerns, or with a negative number if it concerns no replica.
+ */
 export const createKernelAssertions = (
   fail: FailAssertion,
-  at: (slot: Slot) => void,
+  setCurrentReplica: (slot: Slot) => void,
 ): Omit<KernelAssertions, 'enter'> => ({
   // The comparisons of times are negated, so that NaN fails them too.
   advancing(now, to) {
-    at(-1);
+    setCurrentReplica(-1);
     if (!(to >= now)) fail('time-never-goes-back', { to });
   },
   scheduling(now, due) {
@@ -33,17 +44,17 @@ export const createKernelAssertions = (
     if (!(dueAt > sentAt)) fail('a-message-takes-time', { kind, dueAt });
   },
   delivering({ id, kind, to, status }) {
-    at(to);
+    setCurrentReplica(to);
     if (status === 'delivered' || status === 'died')
       fail('a-message-ends-once', { id, kind, status });
   },
   stepping({ slot, up, paused }) {
-    at(slot);
+    setCurrentReplica(slot);
     if (!up || paused) fail('only-a-running-replica-steps', { up, paused });
   },
   syncing({ slot, appended }, synced) {
     if (synced <= appended) return;
-    at(slot);
+    setCurrentReplica(slot);
     fail('only-appended-records-are-synced', { synced, appended });
   },
 });

@@ -10,7 +10,10 @@ import type { Replica } from './replica.ts';
 import type { Slot } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/** Builds the message for one attempt of a call. `attempt` counts from 0. */
+/**
+ * A function that builds the message for one attempt of a call to another service. `attempt` counts
+ * from 0, and `era` is the caller's Raft term.
+ */
 export type Calls = (
   from: Replica,
   service: string,
@@ -18,13 +21,14 @@ export type Calls = (
   attempt: number,
   era: number,
 ) => Transit;
+/** Creates a `Calls` function for one kernel, given all of that kernel's replicas. */
 export type CallsFor = (all: readonly Replica[]) => Calls;
 
 const CALL = hashText('call');
 
 /**
- * Returns a builder of requests from one service to another. `replicasFrom` lists the called service's replicas, in the
- * order in which to try them.
+ * Returns a factory for the function that builds requests from one service to another.
+ * `replicasFrom` lists the called service's replicas, in the order in which the caller tries them.
  */
 export const callsBy =
   (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallsFor =>

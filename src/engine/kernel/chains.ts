@@ -1,26 +1,33 @@
-/** Traces which message caused which, for display, from the `cause` id that each message carries. */
+/**
+ * Works out which message caused which, so that the page can draw causal chains. A step is one
+ * replica's handling of one input. Message A caused message B if the step that received A is the
+ * step that sent B.
+ */
 import type { OperationId } from '../model.ts';
 import { hashText, mixHash } from './random.ts';
 import type { Endpoint, Flight, Slot } from './ports.ts';
 import type { Transit } from './transit.ts';
 
 /** Builds the id of one step, which is one replica's handling of one input. The id is unique within the run. */
-const nameOfStep = (at: Endpoint, cause: number, depth: number, index: number): string =>
+const stepId = (at: Endpoint, cause: number, depth: number, index: number): string =>
   `${at} ${cause} ${depth} ${index}`;
 
-/** The id of the step (a replica's handling of one input) that sent this message. */
+/** Returns the id of the step (a replica's handling of one input) that sent this message. */
 export function madeBy(flight: Flight): string {
   // Every `Flight` that the kernel creates is a `Transit`.
   const { from, reason } = flight as Transit;
   const { cause, depth, index } = reason;
-  return nameOfStep(from, cause, depth, index);
+  return stepId(from, cause, depth, index);
 }
 
-/** The id of the step (a replica's handling of one input) that this message triggers at its receiver. */
+/**
+ * Returns the id of the step (a replica's handling of one input) that this message triggers at its
+ * receiver.
+ */
 export function followedBy(flight: Flight): string {
   const { from, to, cause, depth, index, classIndex, status } = flight as Transit;
-  const own = status === 'died' ? index : mixHash(mixHash(index, from), classIndex);
-  return nameOfStep(to, cause, depth + 1, own);
+  const stepIndex = status === 'died' ? index : mixHash(mixHash(index, from), classIndex);
+  return stepId(to, cause, depth + 1, stepIndex);
 }
 
 /** The start of a causal chain: an attempt of a client operation, a timer firing or a replica booting. */
@@ -41,11 +48,11 @@ export function beginningOf(
   slots: number,
 ): ChainOrigin | null {
   if (cause >= 0) return { kind: 'attempt', id: Math.floor(cause / 128), attempt: cause % 128 };
-  const named = Math.floor((-1 - cause) / 2 ** 20);
+  const timerAndSlotHash = Math.floor((-1 - cause) / 2 ** 20);
   for (const timer of [BOOT, ...timers]) {
     const hash = hashText(timer);
     for (let slot = 0; slot < slots; slot++) {
-      if (mixHash(hash, slot) >>> 0 !== named) continue;
+      if (mixHash(hash, slot) >>> 0 !== timerAndSlotHash) continue;
       return timer === BOOT ? { kind: 'boot', slot } : { kind: 'timer', slot, timer };
     }
   }

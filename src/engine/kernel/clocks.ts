@@ -4,12 +4,19 @@ import type { Core } from './core.ts';
 import type { Replica } from './replica.ts';
 import type { HostSpec } from './spec.ts';
 
-type Owner = Pick<Replica, 'host' | 'clockOffset'>;
+type ClockOwner = Pick<Replica, 'host' | 'clockOffset'>;
 
+/**
+ * Computes each replica's wall clock and monotonic clock from the simulated time and its host's
+ * skew and drift.
+ */
 export class Clocks {
   private readonly core: Core;
   private readonly hosts: readonly HostSpec[];
-  /** Fast path: true if no host starts with a clock offset or drift. */
+  /**
+   * True if no host starts with a clock offset or drift, in which case the drift calculations are
+   * skipped.
+   */
   private readonly hasNoSkew: boolean;
 
   constructor(core: Core, hosts: readonly HostSpec[]) {
@@ -18,27 +25,33 @@ export class Clocks {
     this.hasNoSkew = hosts.every(({ clockOffset, clockDrift }) => !clockOffset && !clockDrift);
   }
 
-  wallClock(replica: Owner): Micros {
+  wallClock(replica: ClockOwner): Micros {
     const gained = this.hasNoSkew ? 0 : this.accumulatedDrift(replica);
     return unboxed(this.core.now + replica.clockOffset + gained);
   }
 
-  /** The replica's monotonic clock, used for timeouts. It drifts, but skew changes do not affect it. */
-  monotonicClock(replica: Owner): Micros {
+  /**
+   * Returns the time on the replica's monotonic clock, which is used for timeouts. That clock
+   * drifts, but a `skew` intervention does not change it.
+   */
+  monotonicClock(replica: ClockOwner): Micros {
     if (this.hasNoSkew) return this.core.now;
     return unboxed(
       this.core.now + this.hosts[replica.host]!.clockOffset + this.accumulatedDrift(replica),
     );
   }
 
-  /** Drift accumulated since time 0; negative for a slow clock. */
-  private accumulatedDrift({ host }: Owner): Micros {
+  /**
+   * Returns how far the host's clock has drifted since time 0. The result is negative for a slow
+   * clock.
+   */
+  private accumulatedDrift({ host }: ClockOwner): Micros {
     const { clockDrift = 0 } = this.hosts[host]!;
     return clockDrift === 0 ? 0 : Math.round((this.core.now * clockDrift) / SECOND);
   }
 
-  /** The simulated time that passes while the replica's clock advances by `span`. */
-  toSimulatedDuration({ host }: Owner, span: Micros): Micros {
+  /** Returns the simulated time that passes while the replica's clock advances by `span`. */
+  toSimulatedDuration({ host }: ClockOwner, span: Micros): Micros {
     if (this.hasNoSkew) return span;
     const { clockDrift = 0 } = this.hosts[host]!;
     return clockDrift === 0 ? span : Math.round((span * SECOND) / (SECOND + clockDrift));

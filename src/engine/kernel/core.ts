@@ -8,7 +8,11 @@ import type { Flight, RunObserver, Slot } from './ports.ts';
 import type { Trace } from './trace.ts';
 import type { Transit } from './transit.ts';
 
-/** Event kinds. A queued event packs its kind into the low bits and its subject's index into the rest. */
+/**
+ * The numeric code of each kind of event. The event queue stores an event as one integer, with this
+ * code in the low bits and the index of the event's subject (such as a message, a timer or a host)
+ * in the other bits.
+ */
 export const EVENT = {
   transit: 0,
   timer: 1,
@@ -23,6 +27,10 @@ const KIND_BITS = 3;
 export const eventKindOf = (value: number): number => value & ((1 << KIND_BITS) - 1);
 export const eventIndexOf = (value: number): number => value >> KIND_BITS;
 
+/**
+ * The state that all parts of the kernel share: the simulated time, the event queue, the random
+ * source, the trace hash and the observers.
+ */
 export class Core {
   readonly draws: KeyedRandom;
   observers: readonly RunObserver[];
@@ -30,6 +38,7 @@ export class Core {
   readonly queue: EventQueue;
   readonly trace: Trace;
   now: Micros = 0;
+  /** The number of events processed so far. */
   processed = 0;
 
   constructor(
@@ -48,22 +57,29 @@ export class Core {
     this.processed = original.processed;
   }
 
-  schedule(at: Micros, kind: number, named: number): void {
+  /**
+   * Queues an event for time `at`. `subject` is the index of the message, timer, host or other
+   * thing that the event concerns.
+   */
+  schedule(at: Micros, kind: number, subject: number): void {
     kernelAssertions.active?.scheduling(this.now, at);
-    this.queue.push(at, (named << KIND_BITS) | kind);
+    this.queue.push(at, (subject << KIND_BITS) | kind);
   }
 
+  /** Counts an event and adds it to the trace hash. */
   traced(kind: number, entity: number): void {
     this.processed++;
     this.trace.event(this.now, kind, entity);
   }
 
+  /** Counts the delivery or loss of a message and adds it to the trace hash. */
   ended(kind: number, transit: Transit, numbers: readonly number[] | null): void {
     this.processed++;
     this.trace.message(this.now, kind, transit, numbers);
   }
 
-  // Hot path: these notifiers use index loops, because `for...of` compiles to too much code to inline.
+  // The methods below notify the observers. They are on the hot path, so they use index loops:
+  // `for...of` compiles to too much code for V8 to inline.
 
   sent(flight: Flight): void {
     const { sent } = this.subscribers;

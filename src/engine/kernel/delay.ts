@@ -17,7 +17,7 @@ export type Delay =
 
 /** Heavy-tailed samples are capped at one hour, which is effectively forever. */
 const DELAY_MAX: Micros = 3_600_000_000;
-const whole = (micros: number): Micros => Math.min(Math.round(micros), DELAY_MAX);
+const roundAndCap = (micros: number): Micros => Math.min(Math.round(micros), DELAY_MAX);
 
 /** Maps a uniform draw in [0, 1) to a delay. Monotonic in `draw` (within each part of a mixture). */
 export function sampleDelay(delay: Delay, draw: number): Micros {
@@ -26,15 +26,18 @@ export function sampleDelay(delay: Delay, draw: number): Micros {
     : sampleOther(delay, draw);
 }
 
-/** Split from `sampleDelay` to keep the common uniform case small enough to inline. */
+/**
+ * Samples any distribution except the uniform one. It is separate so that `sampleDelay`, which
+ * handles the common uniform case, stays small enough to inline.
+ */
 function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): Micros {
   switch (delay.kind) {
     case 'constant':
       return delay.micros;
     case 'exponential':
-      return whole((delay.min ?? 0) - delay.mean * ln(1 - draw));
+      return roundAndCap((delay.min ?? 0) - delay.mean * ln(1 - draw));
     case 'pareto':
-      return whole(delay.scale * power(1 - draw, -1 / delay.alpha));
+      return roundAndCap(delay.scale * power(1 - draw, -1 / delay.alpha));
     case 'mixture':
   }
   return sampleMixture(delay.parts, draw);
@@ -56,7 +59,10 @@ function sampleMixture(
   return sampleDelay(last.of, 1 - 2 ** -32);
 }
 
-/** The delay used for routing: the mean, or the median if the mean is infinite. */
+/**
+ * Returns the typical delay of a distribution, which routing uses as a link's cost. This is the
+ * mean, or the median if the mean is infinite.
+ */
 export function expected(delay: Delay): Micros {
   switch (delay.kind) {
     case 'constant':

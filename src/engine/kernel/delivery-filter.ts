@@ -10,10 +10,16 @@ import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 
-/** Maximum inputs queued for a paused host. A minute of heartbeats among five replicas needs 2,400. */
+/**
+ * The maximum number of inputs that can be queued for a paused host. For scale, a minute of
+ * heartbeats among five replicas queues 2,400.
+ */
 const BACKLOG_MAX = 4096;
 
-/** A timer that expired while its host was paused: its index and the deadline it had. */
+/**
+ * A timer that expired while its host was paused. `timer` is its index, and `deadline` is the time
+ * at which it expired.
+ */
 export interface DueTimer {
   readonly timer: number;
   readonly deadline: Micros;
@@ -41,7 +47,9 @@ export class DeliveryFilter {
   }
 
   /**
-   * Returns false if a fault drops or queues the message. `from` is the sending host, or -1 to ignore host-pair faults.
+   * Returns true if the message can be delivered to `replica` now. Otherwise drops or queues the
+   * message, as the active fault requires, and returns false. `from` is the index of the sending
+   * host, or -1 to ignore faults between pairs of hosts.
    */
   admits(transit: Transit, from: number, replica: Replica): boolean {
     const { pairs } = this;

@@ -19,7 +19,10 @@ export class Disk {
   private syncCount = 0;
   /** Extra microseconds added to each new sync, to simulate a slow disk. */
   extraSyncLatency: Micros = 0;
-  /** Number of records that the running sync covers, for each replica on the host. */
+  /**
+   * For each replica on the host, the number of journal records that will be durable when the
+   * running sync ends.
+   */
   private recordsInSync: number[] = [];
 
   constructor(host: number, syncLatency: Delay | null) {

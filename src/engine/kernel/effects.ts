@@ -18,8 +18,10 @@ import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 import type { Reason } from './transit.ts';
 
+/** An event that a protocol reports to explain what it did, such as starting an election. */
 export type Note = ProtocolTypes['Note'];
 
+/** The services that `Effects` needs from a replica's host: timers and the disk. */
 export interface HostPort {
   setTimer(
     replica: Replica,
@@ -40,17 +42,26 @@ export interface HostPort {
 const AFTER_SYNC = 2 ** 16;
 
 export class Effects implements Out<ProtocolTypes> {
-  /** Reused buffer: only the first `count` items belong to the current step. */
+  /**
+   * The messages and notes of the current step. The array is reused between steps, so only its
+   * first `bufferedCount` items are valid.
+   */
   readonly buffer: (Transit | Note)[] = [];
   bufferedCount = 0;
   private readonly host: HostPort;
-  /** Undefined if this engine build does not support calls between services. */
+  /**
+   * Builds the messages for calls between services. It is undefined if this build of the engine
+   * does not support such calls.
+   */
   private readonly calls: Calls | undefined;
   private readonly recordsNotes: boolean;
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /** Bit mask of the replicas that were sent a message while handling this input. Replica i uses bit i % 16. */
+  /**
+   * A bit mask of the replicas that were sent a message during the current step. Replica i uses bit
+   * i % 16.
+   */
   private recipientMask = 0;
 
   constructor(host: HostPort, recordsNotes: boolean, calls: Calls | undefined) {
@@ -97,11 +108,11 @@ export class Effects implements Out<ProtocolTypes> {
 
   respond(id: OperationId, reply: Reply): void {
     const replica = this.currentReplica();
-    const asker = replica.open.get(id);
-    if (asker === undefined) return;
+    const requester = replica.open.get(id);
+    if (requester === undefined) return;
     replica.open.delete(id);
-    if (asker >= 0) this.markRecipient(asker);
-    this.buffer[this.bufferedCount++] = answerTo(asker, replica, id, reply, this.reason);
+    if (requester >= 0) this.markRecipient(requester);
+    this.buffer[this.bufferedCount++] = answerTo(requester, replica, id, reply, this.reason);
   }
 
   persist(record: ProtocolTypes['Record'], wait = true): void {
@@ -137,7 +148,10 @@ export class Effects implements Out<ProtocolTypes> {
     return this.recipientMask === before;
   }
 
-  /** The sequence number for the next message to `to` in this message class. Numbering restarts with each input. */
+  /**
+   * Returns the sequence number for the next message to replica `to` in this message class. The
+   * numbering restarts with each input.
+   */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.bufferedCount; i++) {

@@ -1,3 +1,8 @@
+/**
+ * Functions that wrap a payload (a protocol message, a request or a reply) in a `Transit`, the
+ * kernel's record of a message on the network.
+ */
+
 import { parentOperation } from '../model.ts';
 import type {
   MessageClass,
@@ -68,6 +73,7 @@ export function requestTo(
   );
 }
 
+/** Builds the message that carries `reply` from `replica` back to the sender of a request. */
 export function answerTo(
   to: Endpoint,
   replica: Replica,
@@ -90,10 +96,16 @@ export function answerTo(
   );
 }
 
+/**
+ * Returns true if the message is a request or a reply, and not a protocol message between replicas.
+ */
 export const isClientLeg = ({ kind }: Pick<Flight, 'kind'>): boolean =>
   kind === 'request' || kind === 'reply';
 
-/** True if one replica is forwarding this message to another for a client. */
+/**
+ * Returns true if the message is a client's request, or the reply to it, that one replica is
+ * forwarding to another.
+ */
 export function isRelayed(
   { from, to, payload }: Pick<Flight, 'from' | 'to' | 'payload'>,
   replicas: readonly Pick<ReplicaView, 'protocol'>[],

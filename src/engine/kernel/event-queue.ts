@@ -1,11 +1,17 @@
 /**
- * A 4-ary heap of events, ordered by time and then by insertion order. Each key packs both into one double, so the heap
- * can span only 2.4 hours of simulated time. Later events wait in a separate list.
+ * The simulation's event queue: a 4-ary min-heap, ordered by time and then by insertion order. Runs
+ * are reproducible only if events with the same time always leave in the order in which they were
+ * added.
+ *
+ * To make comparisons cheap, each key packs both values into one double: 33 bits for the
+ * microseconds since `baseTime`, and 20 bits for a sequence number. The heap can therefore span
+ * only 2.4 hours of simulated time. Later events wait in a separate list until the heap is empty.
+ * When the sequence numbers run out, the queued events are renumbered.
  */
 import type { Micros } from '../model.ts';
 
-const SEQUENCES = 2 ** 20;
-const SEQUENCE = 1 / SEQUENCES;
+const SEQUENCE_COUNT = 2 ** 20;
+const INVERSE_SEQUENCE_COUNT = 1 / SEQUENCE_COUNT;
 const HORIZON: Micros = 2 ** 33;
 /** The root's index, chosen so that each group of four children starts at a multiple of four. */
 const ROOT = 3;
@@ -33,8 +39,8 @@ export class EventQueue {
       this.farFutureEvents.push({ time, value });
       return;
     }
-    if (this.nextSequence === SEQUENCES) this.renumber();
-    const key = ahead * SEQUENCES + this.nextSequence++;
+    if (this.nextSequence === SEQUENCE_COUNT) this.renumber();
+    const key = ahead * SEQUENCE_COUNT + this.nextSequence++;
     if (this.isRootVacant) {
       this.isRootVacant = false;
       this.siftDown(key, value);
@@ -45,7 +51,7 @@ export class EventQueue {
 
   nextTime(): Micros {
     if (this.isRootVacant) this.fillRoot();
-    if (this.heapEnd > ROOT) return this.baseTime + Math.floor(this.keys[ROOT]! * SEQUENCE);
+    if (this.heapEnd > ROOT) return this.baseTime + Math.floor(this.keys[ROOT]! * INVERSE_SEQUENCE_COUNT);
     return this.farFutureEvents.length === 0 ? Infinity : this.earliestFarFutureTime();
   }
 
@@ -146,7 +152,7 @@ export class EventQueue {
     const ticks = new Float64Array(count);
     const order = new Int32Array(count);
     for (let i = 0; i < count; i++) {
-      ticks[i] = Math.floor(this.keys[ROOT]! * SEQUENCE);
+      ticks[i] = Math.floor(this.keys[ROOT]! * INVERSE_SEQUENCE_COUNT);
       order[i] = this.values[ROOT]!;
       this.fillRoot();
     }
@@ -154,9 +160,9 @@ export class EventQueue {
     this.nextSequence = 0;
     for (let i = 0; i < count; i++) {
       rank = i > 0 && ticks[i] === ticks[i - 1] ? rank + 1 : 0;
-      if (rank + 1 >= SEQUENCES) throw new RangeError('too many events at one microsecond');
+      if (rank + 1 >= SEQUENCE_COUNT) throw new RangeError('too many events at one microsecond');
       // The events are written back in sorted order. A sorted array is already a valid heap, so no sifting is needed.
-      this.keys[ROOT + i] = ticks[i]! * SEQUENCES + rank;
+      this.keys[ROOT + i] = ticks[i]! * SEQUENCE_COUNT + rank;
       this.values[ROOT + i] = order[i]!;
       this.nextSequence = Math.max(this.nextSequence, rank + 1);
     }

@@ -1,6 +1,8 @@
 /**
- * A host's bounded FIFO queue, used if `serviceMicros` is set. When it is full, an input is rejected before it has any
- * effect. Timers, heartbeats and votes bypass it. Unlike a real server, it has only one worker.
+ * A host's bounded FIFO queue of incoming messages, which models limited processing capacity. A
+ * host has a queue only if the scenario gives its replicas a processing time (`serviceMicros`).
+ * When the queue is full, a new input is rejected before it has any effect. Timers, heartbeats and
+ * votes bypass the queue. Unlike a real server, the host processes only one input at a time.
  */
 import type { Micros } from '../model.ts';
 import { workAt } from './offered-work.ts';
@@ -13,6 +15,10 @@ interface QueuedInput {
   readonly isRequest: boolean;
 }
 
+/**
+ * How many client requests a host has rejected because its queue was full, and when it last
+ * rejected a request.
+ */
 export interface Rejections {
   readonly count: number;
   readonly lastAt: Micros;
@@ -24,13 +30,13 @@ export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {
-  /** Maximum number of waiting inputs, excluding the one being processed. */
+  /** The maximum number of waiting inputs, not counting the input that is being processed. */
   private readonly capacity: number;
   private readonly limitsOnlyRequests: boolean;
   rejections = NO_REJECTIONS;
   offered: OfferedWork | null = null;
   private waiting: QueuedInput[] = [];
-  /** Number of requests in `waiting`, excluding one that is being processed. */
+  /** The number of client requests in `waiting`, not counting a request that is being processed. */
   private waitingRequestCount = 0;
   /** Time at which the input being processed finishes; Infinity if the host is idle. */
   private busyUntil: Micros = Infinity;
@@ -40,7 +46,7 @@ export class HostQueue {
     this.limitsOnlyRequests = limitsOnlyRequests;
   }
 
-  /** Number of inputs in the queue, including the one being processed. */
+  /** The number of inputs in the queue, including the input that is being processed. */
   get length(): number {
     return this.waiting.length;
   }
@@ -68,7 +74,8 @@ export class HostQueue {
   }
 
   /**
-   * Dequeues the input that finishes at `now`, or returns null if none does. `nextAt` is when the next one finishes.
+   * Dequeues the input whose processing finishes at `now`, and returns it with `nextAt`, the time
+   * at which the next input will finish. Returns null if no input finishes at `now`.
    */
   finishCurrent(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
     const [first] = this.waiting;
@@ -87,7 +94,7 @@ export class HostQueue {
 
   clone(): HostQueue {
     const copy = new HostQueue(this.capacity, this.limitsOnlyRequests);
-    copy.waiting = this.waiting.map((one) => ({ ...one, transit: one.transit.clone() }));
+    copy.waiting = this.waiting.map((input) => ({ ...input, transit: input.transit.clone() }));
     copy.waitingRequestCount = this.waitingRequestCount;
     copy.rejections = this.rejections;
     copy.offered = this.offered && { ...this.offered };

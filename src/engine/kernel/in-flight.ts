@@ -2,12 +2,19 @@ import type { Micros } from '../model.ts';
 import type { Flight } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/** How long lost messages are remembered; the map shows them only briefly. */
-const DEATHS_STAY: Micros = 2_000_000;
-const DEATHS_IN_A_ROW = 256;
+/**
+ * How long a lost message is remembered. It can be short, because the map shows a lost message only
+ * briefly.
+ */
+const LOSS_RETENTION_MICROS: Micros = 2_000_000;
+const LOSSES_PER_BATCH = 256;
 
+/** The messages that are on the network, and those that were lost recently. */
 export class InFlight {
-  /** Messages in flight. Lost or delivered messages stay here as long as a queued event refers to them. */
+  /**
+   * The messages in flight, as a sparse array. Queued events refer to a message by its index here,
+   * so a lost or delivered message stays in the array until no queued event refers to it.
+   */
   places: (Transit | undefined)[] = [];
   private freeIndexes: number[] = [];
   /** The newest batch of lost messages. Full batches move to `lossBatches` and never change, so clones share them. */
@@ -27,8 +34,8 @@ export class InFlight {
 
   died(transit: Transit, now: Micros): void {
     this.recentLosses.push(transit);
-    if (this.recentLosses.length < DEATHS_IN_A_ROW) return;
-    const remembered = this.lossBatches.filter((row) => row.at(-1)!.death!.at > now - DEATHS_STAY);
+    if (this.recentLosses.length < LOSSES_PER_BATCH) return;
+    const remembered = this.lossBatches.filter((batch) => batch.at(-1)!.death!.at > now - LOSS_RETENTION_MICROS);
     this.lossBatches = [...remembered, this.recentLosses];
     this.recentLosses = [];
   }
@@ -38,10 +45,10 @@ export class InFlight {
     const flights: Transit[] = [...waiting];
     for (const transit of this.places) if (transit?.status === 'flying') flights.push(transit);
     const since = now - recent;
-    for (const row of [...this.lossBatches, this.recentLosses]) {
+    for (const batch of [...this.lossBatches, this.recentLosses]) {
       // Each batch is sorted by loss time, so skip the batch if its last message was lost before `since`.
-      if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
-      for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
+      if ((batch.at(-1)?.death!.at ?? -Infinity) < since) continue;
+      for (const transit of batch) if (transit.death!.at >= since) flights.push(transit);
     }
     return flights.sort((a, b) => a.id - b.id);
   }

@@ -1,15 +1,19 @@
 /**
- * User interventions on single messages. Costs nothing until used, and is left out of the Raft-only bundle that
- * the page loads first.
- * - drop: the message is lost where it is and, unlike a random loss, is not retransmitted
- * - hold: it waits at its receiver while later messages on the connection overtake it
- * - double: it is sent again with independent random draws and arrives twice
- * - answer: the user replies to a request (manual-reply.ts)
- * - timeout, give-up, resend: what a timer would do (manual-timers.ts)
+ * Applies the user's interventions on single messages and timers. This module costs nothing until
+ * it is used, and is left out of the Raft-only bundle that the page loads first. The interventions
+ * are:
+ * - drop: the message is lost at its current position and, unlike after a random loss, is not
+ *   retransmitted.
+ * - hold: the message waits at its receiver while later messages on the connection overtake it.
+ * - double: the message is sent again, with its own random delay and loss, and so arrives twice.
+ * - answer: the user replies to a request in place of the replica (manual-reply.ts).
+ * - timeout, give-up, resend: the user triggers what a timer would otherwise do (manual-timers.ts).
  *
- * From a scenario's `manualFrom` on, every message between hosts is held until it is released, and no timer fires.
+ * From the time given by a scenario's `manualFrom`, the user steps the run by hand: every message
+ * between hosts is held until the user releases it, and no timer fires by itself.
  *
- * Replies and forwarded client requests must not take effect twice, so only the first copy of these is delivered.
+ * Replies and forwarded client requests must not take effect twice, so if they are duplicated, only
+ * the first copy to arrive is delivered.
  */
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
@@ -31,6 +35,7 @@ import { fire, wouldFire } from './manual-timers.ts';
 import { TRACED } from './trace.ts';
 import { deathOn, linkUnder, Transit } from './transit.ts';
 
+/** The parts of the kernel that `Interception` uses. */
 export interface InterceptionPort {
   readonly core: Core;
   readonly mail: Transport;
@@ -39,18 +44,24 @@ export interface InterceptionPort {
   readonly replicas: readonly Replica[];
   readonly replicaSet: Replicas;
   readonly out: ClientOut;
+  /** Delivers a message to its receiver now. */
   arrive(transit: Transit): void;
+  /** Schedules an intervention for a later time. */
   plan(act: ResolvedMessageIntervention): void;
 }
 
+/** Creates the `Interception` of one kernel. */
 export type InterceptionFor = (port: InterceptionPort, spec: KernelSpec) => Interception;
 
-type Intercepted =
+type InterceptedIntervention =
   | ResolvedMessageIntervention
   | ResolvedAnswerIntervention
   | ResolvedTimerIntervention;
 
-/** Only append to this list, because its indices are part of the trace hash. */
+/**
+ * The actions that can be applied to a message. Only append to this list, because its indices are
+ * part of the trace hash.
+ */
 const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['action'][] = [
   'drop',
   'double',
@@ -67,8 +78,9 @@ export class Interception {
   /** Maps the id of each message that is held, or will be held on arrival, to the time of its release. */
   private releaseTimes: ReadonlyMap<number, Micros>;
   private held: readonly Transit[];
+  /** The interventions whose target message has not been sent yet. */
   private awaitingTarget: readonly ResolvedMessageIntervention[];
-  /** Times of interventions whose target message does not exist. */
+  /** The times of the interventions whose target message does not exist. */
   private unmatchedInterventionTimes: readonly Micros[];
   private duplicateCount: number;
   /** Maps a duplicate message's id to the original's id, for messages that must take effect only once. */
@@ -102,10 +114,13 @@ export class Interception {
   }
 
   holds({ id }: Pick<Flight, 'id'>): boolean {
-    return this.releaseTimes.has(id) || (this.isManual && this.held.some((one) => one.id === id));
+    return this.releaseTimes.has(id) || (this.isManual && this.held.some((transit) => transit.id === id));
   }
 
-  /** True if any message is held, or any intervention is waiting for its message or has missed it. */
+  /**
+   * True if any message is held, or if any intervention is still waiting for its target message or
+   * failed to find it.
+   */
   get any(): boolean {
     return (
       this.releaseTimes.size + this.awaitingTarget.length + this.unmatchedInterventionTimes.length >
@@ -119,12 +134,13 @@ export class Interception {
     return [...this.unmatchedInterventionTimes, ...gone.map(({ at }) => at)];
   }
 
-  /** The times of the interventions that have not met their message so far. */
+  /** The times of the interventions that are still waiting for their target message to be sent. */
   get unmatched(): readonly Micros[] {
     return this.awaitingTarget.map(({ at }) => at);
   }
 
-  changes(act: Intercepted): boolean {
+  /** Returns true if applying the intervention now would have any effect. */
+  changes(act: InterceptedIntervention): boolean {
     if (act.kind === 'answer') return this.manualReply.wouldChange(act);
     if (act.kind !== 'message') return wouldFire(this.port, act);
     const transit = this.find(act);
@@ -133,7 +149,7 @@ export class Interception {
     return act.action !== 'release' || (this.holds(transit) && !this.isBehindCut(transit));
   }
 
-  apply(act: Intercepted): void {
+  apply(act: InterceptedIntervention): void {
     if (act.kind === 'answer') return this.manualReply.apply(act);
     if (act.kind !== 'message') return fire(this.port, act);
     const { core, clients } = this.port;
@@ -141,12 +157,13 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.action));
     if (transit) return this.handle(act, transit);
-    // A timed hold expired (`isOwn`) after its message had gone. Stop here, so as not to cancel a newer hold.
+    // `isOwn` marks the automatic release at the end of a timed hold. Its message no longer exists,
+    // so stop here, or the code below could cancel a newer hold.
     if (act.isOwn) return;
     if (act.action === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
       this.awaitingTarget = this.awaitingTarget.filter(
-        (hold) => hold.action !== 'hold' || !isSame(hold, act),
+        (hold) => hold.action !== 'hold' || !hasSameTarget(hold, act),
       );
     } else if (act.serves === 0 || clients.isOver(act.serves)) {
       this.unmatchedInterventionTimes = [...this.unmatchedInterventionTimes, act.at];
@@ -166,9 +183,9 @@ export class Interception {
       this.awaitingTarget.length + this.releaseTimes.size + this.originalIdOf.size === 0
     )
       return false;
-    const act = this.awaitingTarget.find((one) => this.isTarget(one, transit));
+    const act = this.awaitingTarget.find((candidate) => this.isTarget(candidate, transit));
     if (act) {
-      this.awaitingTarget = this.awaitingTarget.filter((one) => one !== act);
+      this.awaitingTarget = this.awaitingTarget.filter((other) => other !== act);
       this.handle(act, transit);
       if (transit.status === 'died') return true;
     }
@@ -201,7 +218,8 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, leg ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message that waits for an earlier one has no delivery event to remove it from `inFlight`, so do it here.
+    // A message that is blocked behind an earlier, lost message has no queued delivery event that
+    // would remove it from `inFlight`, so remove it here.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -228,7 +246,8 @@ export class Interception {
   }
 
   private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
-    // `isOwn` means that a hold has timed out. Ignore the timeout if the message was since held again.
+    // `isOwn` marks the automatic release at the end of a timed hold. Ignore that release if the
+    // message has since been held again.
     if (isOwn && this.releaseTimes.get(transit.id) !== at) return;
     if (this.isBehindCut(transit)) return;
     this.releaseTimes = new Map([...this.releaseTimes].filter(([id]) => id !== transit.id));
@@ -239,12 +258,18 @@ export class Interception {
       this.port.arrive(transit);
   }
 
-  /** A message that waits for a manual delivery counts as still on its way, so a later cut blocks it. */
+  /**
+   * Returns true if the user is stepping the run by hand and a link on the message's route is cut.
+   * A message that waits for manual delivery counts as still on its way, so a later cut blocks it.
+   */
   private isBehindCut({ route }: Transit): boolean {
     return this.isManual && crossesCut(route, this.port.mail.network.cuts);
   }
 
-  /** Discards a duplicate of a delivered message, recording it as delivered. Returns true if it did. */
+  /**
+   * If another copy of this message has already been delivered, records this copy as delivered
+   * without passing it to the receiver, and returns true.
+   */
   private discardIfDuplicate(transit: Transit): boolean {
     const first = this.originalIdOf.get(transit.id);
     if (first === undefined) return false;
@@ -265,7 +290,7 @@ export class Interception {
 
   private removeFromHeld(transit: Transit): boolean {
     if (transit.status !== 'waiting') return false;
-    this.held = this.held.filter((one) => one !== transit);
+    this.held = this.held.filter((other) => other !== transit);
     this.port.gate.withdraw(transit);
     return true;
   }
@@ -277,7 +302,7 @@ export class Interception {
     );
     const all = [...flying, ...gate.waiting, ...this.held];
     if (act.isOwn) return all.find(({ id }) => id === act.nth);
-    return all.filter((one) => this.isTarget(act, one)).toSorted((a, b) => a.id - b.id)[act.nth];
+    return all.filter((transit) => this.isTarget(act, transit)).toSorted((a, b) => a.id - b.id)[act.nth];
   }
 
   private isTarget(act: ResolvedMessageIntervention, transit: Transit): boolean {
@@ -291,10 +316,14 @@ export class Interception {
   }
 }
 
+/**
+ * Returns true if any link on `route` is cut. `cuts` has an entry for each link, which is -1 if the
+ * link is intact.
+ */
 export const crossesCut = (route: readonly Leg[], cuts: readonly number[]): boolean =>
   route.some(({ fibre }) => fibre >= 0 && cuts[fibre]! >= 0);
 
-const isSame = (a: ResolvedMessageIntervention, b: ResolvedMessageIntervention): boolean =>
+const hasSameTarget = (a: ResolvedMessageIntervention, b: ResolvedMessageIntervention): boolean =>
   a.serves === b.serves &&
   a.messageClass === b.messageClass &&
   a.relayed === b.relayed &&

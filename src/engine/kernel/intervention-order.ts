@@ -1,10 +1,12 @@
 import type { ResolvedIntervention } from './spec.ts';
 
-const endsTimedHold = (one: ResolvedIntervention): boolean => one.kind === 'message' && !!one.isOwn;
+const endsTimedHold = (intervention: ResolvedIntervention): boolean => intervention.kind === 'message' && !!intervention.isOwn;
 
 /**
- * A replay schedules all of the user's interventions first, so a timed hold ends after those of the same instant. A
- * live run must keep that order.
+ * Returns true if intervention `a` must be applied after `b`. Interventions are ordered by time. At
+ * the same time, the automatic release at the end of a timed hold comes last. A replay gets that
+ * order anyway, because it schedules all of the user's interventions in advance, and a live run
+ * must match its replay.
  */
 export const runsAfter = (a: ResolvedIntervention, b: ResolvedIntervention): boolean =>
   a.at > b.at || (a.at === b.at && endsTimedHold(a) && !endsTimedHold(b));

@@ -1,8 +1,12 @@
-/** A replica's journal. Clones share the append-only array, each up to its own length, so cloning is cheap. */
+/** One record that a protocol has written to its replica's disk. */
 export interface JournalRecord {
   readonly kind: string;
 }
 
+/**
+ * A replica's append-only log of records on disk. Clones share one array, and each uses only its
+ * first `length` records, so cloning is cheap.
+ */
 export class Journal {
   private records: JournalRecord[];
   length: number;

@@ -1,6 +1,18 @@
 /**
- * The discrete-event kernel: runs replicas, clients and the network in time order and records the trace. On a tie,
- * interventions run first, in list order, then other events in sequence order.
+ * The discrete-event kernel, which runs replicas, clients and the network in simulated time.
+ *
+ * `runUntil` repeatedly takes the earliest pending item, moves the clock to its time and processes
+ * it. An item is either an intervention (a fault, repair or request that the user or a script
+ * added) or a queued event (such as a message arriving, a timer firing or a disk sync finishing).
+ * `Transport` moves the messages, `Replicas` runs the protocols, and the clients sit behind
+ * `ClientPort`.
+ *
+ * A run must be exactly reproducible, which depends on these rules:
+ * - At the same microsecond, interventions run first, in list order, and then events, in the order
+ *   in which they were queued.
+ * - Everything that affects the run is added to the trace hash, by which tests detect any change in
+ *   behaviour.
+ * - `clone` copies all mutable state, so a clone continues exactly as the original would.
  */
 import { unboxed } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
@@ -25,8 +37,11 @@ import { Trace, TRACED } from './trace.ts';
 import type { Transit } from './transit.ts';
 
 /** By default, a link is cut at its midpoint. The unit is thousandths of the link's length. */
-const MIDDLE = 500;
-/** Only append to this list, because the trace identifies each setting by its index here. */
+const DEFAULT_CUT_POSITION = 500;
+/**
+ * The settings that a `set` intervention can change. Only append to this list, because the trace
+ * hash identifies each setting by its index here.
+ */
 const SETTINGS: readonly Extract<ResolvedIntervention, { kind: 'set' }>['what'][] = [
   'loss',
   'extra',
@@ -35,6 +50,7 @@ const SETTINGS: readonly Extract<ResolvedIntervention, { kind: 'set' }>['what'][
 ];
 const MILLION = 1_000_000;
 
+/** A timer that a client has set. `token` is passed back to the client when the timer fires. */
 interface Alarm {
   readonly client: ClientId;
   readonly token: number;
@@ -99,7 +115,10 @@ export class Kernel implements ClientOut {
     this.core.watch(observer);
   }
 
-  /** Time of the last event, or of the last `runUntil`. */
+  /**
+   * The current simulated time: the time of the last event, or the time that `runUntil` last
+   * advanced to.
+   */
   get now(): Micros {
     return this.core.now;
   }
@@ -117,21 +136,28 @@ export class Kernel implements ClientOut {
     return this.replicaSet.timers.running(this.replicaSet.all[slot]!, name);
   }
 
+  /** Returns the time on a replica's monotonic clock. */
   steady(slot: Slot): Micros {
     return this.replicaSet.clocks.monotonicClock(this.replicaSet.all[slot]!);
   }
 
-  /** For each link, the position of its cut in per mille from end a, or -1 if it is intact. */
+  /**
+   * For each network link, the position of its cut in thousandths of its length from end `a`, or -1
+   * if the link is intact.
+   */
   get cuts(): readonly number[] {
     return this.transport.network.cuts;
   }
 
-  /** For each host, the number of inputs queued or in service. */
+  /** For each host, the number of inputs that are queued or being processed. */
   get queues(): readonly number[] {
     return this.replicaSet.hostQueues.map((queue) => queue?.length ?? 0);
   }
 
-  /** For each host, what its queue was offered and what it refused. */
+  /**
+   * For each host, the work that arrived at its input queue (`offered`) and the requests that the
+   * queue rejected (`rejections`).
+   */
   get intake() {
     const { hostQueues } = this.replicaSet;
     return {
@@ -150,12 +176,18 @@ export class Kernel implements ClientOut {
     return this.deliveryFilter.pairs.list(fault);
   }
 
-  /** A link's current loss rate, extra delay and any temporary degradation (storm), even if the link is cut. */
+  /**
+   * Returns a network link's current loss rate, extra delay and storm (a period of added delay and
+   * loss), even if the link is cut.
+   */
   fibre(index: number): FibreCondition {
     return this.transport.network.condition(this.core.now, index);
   }
 
-  /** A host's added disk sync delay (µs) and, if it is paused, how many messages are waiting for it. */
+  /**
+   * Returns the extra delay (µs) added to a host's disk syncs, and the number of messages that are
+   * queued for the host because it is paused.
+   */
   host(index: number): { readonly diskExtra: Micros; readonly waiting: number } {
     return {
       diskExtra: this.replicaSet.extraDiskLatency(index),
@@ -163,7 +195,10 @@ export class Kernel implements ClientOut {
     };
   }
 
-  /** Messages in flight, plus those lost within the last `recentDeaths` microseconds (at most 2 s). */
+  /**
+   * Returns the messages in flight, plus those lost within the last `recentDeaths` microseconds (at
+   * most 2 s).
+   */
   flights(recentDeaths: Micros): readonly Flight[] {
     const { interception, deliveryFilter } = this;
     const waiting = interception
@@ -180,7 +215,10 @@ export class Kernel implements ClientOut {
     return this.core.trace.prefixHash();
   }
 
-  /** `observers` replace the copies of this kernel's own. */
+  /**
+   * Returns an independent copy of the kernel. If `observers` is given, the copy uses them instead
+   * of clones of this kernel's observers.
+   */
   clone(observers?: readonly RunObserver[]): Kernel {
     return new Kernel(this.spec, this, observers);
   }
@@ -198,7 +236,10 @@ export class Kernel implements ClientOut {
     }
   }
 
-  /** The time of the next event or intervention, or Infinity. A lower bound, as a timer may have been postponed. */
+  /**
+   * Returns the time of the next event or intervention, or Infinity if there is none. Nothing may
+   * happen at that time, because a postponed timer keeps its earlier event in the queue.
+   */
   nextAt(): Micros {
     return Math.min(this.core.queue.nextTime(), this.pendingInterventions[0]?.at ?? Infinity);
   }
@@ -234,10 +275,14 @@ export class Kernel implements ClientOut {
     if (t > core.now && t < Infinity) core.now = unboxed(t);
   }
 
-  /** Schedules an intervention. Ties in `runsAfter` run in the order added. Throws RangeError unless `at` > now. */
+  /**
+   * Schedules an intervention. Interventions that `runsAfter` does not order are applied in the
+   * order in which they were added. Throws a RangeError unless the intervention's time is in the
+   * future.
+   */
   intervene(intervention: ResolvedIntervention): void {
     if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');
-    const later = this.pendingInterventions.findIndex((one) => runsAfter(one, intervention));
+    const later = this.pendingInterventions.findIndex((pending) => runsAfter(pending, intervention));
     this.pendingInterventions = this.pendingInterventions.toSpliced(
       later < 0 ? this.pendingInterventions.length : later,
       0,
@@ -262,6 +307,9 @@ export class Kernel implements ClientOut {
     return this.core.draws.client(purpose, client, ordinal);
   }
 
+  /**
+   * The handler of interventions on single messages, or null if this build of the engine has none.
+   */
   get touched(): Interception | null {
     return this.interception;
   }
@@ -282,20 +330,20 @@ export class Kernel implements ClientOut {
   }
 
   private processEvent(value: number): void {
-    const named = eventIndexOf(value);
+    const subject = eventIndexOf(value);
     switch (eventKindOf(value)) {
       case EVENT.transit:
-        return this.onArrivalEvent(named);
+        return this.onArrivalEvent(subject);
       case EVENT.timer:
-        return this.interception?.isManual ? undefined : this.replicaSet.onTimerEvent(named);
+        return this.interception?.isManual ? undefined : this.replicaSet.onTimerEvent(subject);
       case EVENT.sync:
-        return this.replicaSet.onSyncDone(named);
+        return this.replicaSet.onSyncDone(subject);
       case EVENT.alarm:
-        return this.interception?.isManual ? undefined : this.fireAlarm(named);
+        return this.interception?.isManual ? undefined : this.fireAlarm(subject);
       case EVENT.lazySync:
-        return this.replicaSet.lazySyncEvent(named);
+        return this.replicaSet.lazySyncEvent(subject);
       case EVENT.served:
-        return this.replicaSet.onServiceDone(named);
+        return this.replicaSet.onServiceDone(subject);
       default:
         return this.transport.updateTables();
     }
@@ -333,7 +381,7 @@ export class Kernel implements ClientOut {
     switch (intervention.kind) {
       case 'cut':
         intervention.fibres.forEach((fibre, i) =>
-          transport.cut(fibre, intervention.where?.[i] ?? MIDDLE),
+          transport.cut(fibre, intervention.where?.[i] ?? DEFAULT_CUT_POSITION),
         );
         return this.rerouteClients('network');
       case 'heal':

@@ -45,10 +45,10 @@ export class ManualReply {
     const reply = this.replyTo(request, replica, replyValue);
     const { cause, depth, index } = transit;
     const reason = { cause, depth: depth + 1, index };
-    const { now, subscribers: audience } = core;
+    const { now, subscribers: hooks } = core;
     mail.deliver(transit);
-    for (const observer of audience.invoked) observer.invoked(now, replica.slot, request);
-    for (const observer of audience.responded)
+    for (const observer of hooks.invoked) observer.invoked(now, replica.slot, request);
+    for (const observer of hooks.responded)
       observer.responded(now, replica.slot, request.id, reply);
     mail.post(answerTo(transit.from, replica, request.id, reply, reason));
     return true;
@@ -70,16 +70,16 @@ export class ManualReply {
   }
 
   /**
-   * Searches past operations for the latest version of `key` with the value `replyValue`. Looks only at the service that
-   * received operation `asking`.
+   * Searches past operations for the latest version of `key` whose value is `replyValue`. Only
+   * operations on the same service as `requestId` are searched.
    */
   private latestVersionWithValue(
-    asking: OperationId,
+    requestId: OperationId,
     key: Key,
     replyValue: number,
   ): Value | undefined {
     const records = this.port.clients.history?.records ?? [];
-    const service = records.findLast(({ id }) => id === asking)?.service;
+    const service = records.findLast(({ id }) => id === requestId)?.service;
     return records
       .filter((record) => record.service === service && record.op.key === key)
       .flatMap(({ id, seen, data }) => [seen, data === undefined ? undefined : { id, data }])

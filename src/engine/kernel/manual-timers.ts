@@ -1,9 +1,15 @@
-/** Interventions that do what a timer would: a replica's timer fires, and a client gives up or sends its request again. */
+/**
+ * Applies the interventions with which the user triggers by hand what a timer would otherwise do:
+ * firing a replica's timer, or making a client give up or resend its request.
+ */
 import type { InterceptionPort } from './interception.ts';
 import type { ResolvedTimerIntervention } from './spec.ts';
 import { TRACED } from './trace.ts';
 
-/** The running timers that the intervention names: at most one for each replica of its host. */
+/**
+ * Returns the running timers that a `timeout` intervention refers to. There is at most one for each
+ * replica on the intervention's host.
+ */
 function timersOf(
   { replicas, replicaSet }: InterceptionPort,
   { host, timer: name }: Extract<ResolvedTimerIntervention, { kind: 'timeout' }>,
@@ -15,6 +21,10 @@ function timersOf(
   });
 }
 
+/**
+ * Returns true if the intervention would have an effect, because the timer is running or the client
+ * has a request open.
+ */
 export const wouldFire = (port: InterceptionPort, act: ResolvedTimerIntervention): boolean =>
   act.kind === 'timeout'
     ? timersOf(port, act).length > 0

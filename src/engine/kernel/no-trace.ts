@@ -1,6 +1,6 @@
 import { Trace } from './trace.ts';
 
-/** Saves the cost of hashing, in runs whose trace hash nobody reads. */
+/** A trace that hashes nothing. It saves time in runs whose trace hash is never read. */
 export class NoTrace extends Trace {
   override event(): void {}
   override message(): void {}

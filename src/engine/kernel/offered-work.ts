@@ -1,17 +1,30 @@
-/** The service time that a host was asked for, second by second, whether or not its queue took the input. */
+/**
+ * Records a host's offered load: for each second, the processing time that its incoming messages
+ * required, whether its queue accepted or rejected them.
+ */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 
-/** `replies` come from other services, and `replication` from the service's other replicas. */
+/**
+ * The kinds of input that a host processes. `reads` and `writes` are client requests, `replies`
+ * come from other services, and `replication` comes from the other replicas of the same service.
+ */
 export type WorkKind = 'reads' | 'writes' | 'replies' | 'replication';
 
+/** The processing time, by kind of input, that arrived at a host during one second of the run. */
 export interface OfferedWork extends Record<WorkKind, Micros> {
   readonly second: number;
-  /** Earlier seconds never change, so the clones of a run share them. */
+  /**
+   * The entry for the last earlier second in which work arrived. Past entries never change, so the
+   * clones of a run share them.
+   */
   readonly before: Readonly<OfferedWork> | null;
 }
 
-/** The entry for `now`: `latest` itself, unless a new second has begun. */
+/**
+ * Returns the entry for the second that contains `now`. This is `latest`, or a new empty entry if a
+ * new second has begun.
+ */
 export function workAt(now: Micros, latest: OfferedWork | null): OfferedWork {
   const second = Math.floor(now / SECOND);
   return latest?.second === second

@@ -8,7 +8,10 @@ export type OperatorRequest = Extract<
   { kind: 'members' | 'takeover' | 'transfer' }
 >;
 
-/** The highest epoch on any of the service's replicas. Each forced failover must start a higher epoch. */
+/**
+ * Returns the highest epoch on any of the service's replicas. Each forced failover must start a
+ * higher epoch than this.
+ */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(
     ...replicas.map(
@@ -17,8 +20,9 @@ export const highestEpoch = (replicas: readonly ReplicaView[], service: number):
   );
 
 /**
- * Converts an administrative request (membership change, takeover or leadership transfer) to an input for `replica`.
- * Null if it does not concern that replica.
+ * Converts an administrative request (a membership change, a forced takeover or a leadership
+ * transfer) to an input for `replica`. Returns null if the request does not concern that replica.
+ * `after` is the service's highest epoch so far.
  */
 export function operatorInput(
   request: OperatorRequest,

@@ -6,7 +6,10 @@ import type { Transport } from './transport.ts';
 import type { Replica } from './replica.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** Sends replicas' messages and replies. Stateless; each kernel clone creates its own. */
+/**
+ * Sends the messages and replies of replicas. It has no state of its own, so each clone of the
+ * kernel creates a new `Outbox`.
+ */
 export class Outbox {
   private readonly core: Core;
   private readonly transport: Transport;
@@ -34,8 +37,9 @@ export class Outbox {
   }
 
   /**
-   * Rejects a message because the replica is down or overloaded. Clients always get a failure reply; peers get one only
-   * on overload, if the protocol defines a `refusal`.
+   * Rejects a message because the replica is down or overloaded. The sender of a request always
+   * gets a failure reply. Another replica gets a reply only on overload, and only if the protocol
+   * defines one with `refusal`.
    */
   refuse(replica: Replica, transit: Transit, why: 'down' | 'overload'): void {
     const { core } = this;

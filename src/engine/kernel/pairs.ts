@@ -1,4 +1,7 @@
-/** Faults that drop (`block`) or queue (`hold`) one host's messages to another. They act on arrival, not in transit. */
+/**
+ * Faults that drop (`block`) or queue (`hold`) the messages from one host to another. They are
+ * applied when a message arrives, and not while it is in transit.
+ */
 
 export type HostPair = readonly [from: number, to: number];
 /** What happens to one host's messages to another: `block` drops them, `hold` queues them until released. */

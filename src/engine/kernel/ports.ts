@@ -19,14 +19,20 @@ import type {
 } from '../model.ts';
 import type { HostPair, PairFault } from './pairs.ts';
 
-/** Global index of a replica, ordered by service and then by replica id. */
+/**
+ * The index of a replica among all replicas of the run, which are ordered by service and then by
+ * replica id.
+ */
 export type Slot = number;
 
 /** A message's sender or receiver: a replica's run-wide index (>= 0), or client c as -(c + 1). */
 export type Endpoint = number;
 export const clientEndpoint = (client: ClientId): Endpoint => -(client + 1);
 
-/** One hop of a message's route. `fibre` is the link's index, or -1 for a client's access link. */
+/**
+ * One hop of a message's route. `fibre` is the index of the network link, or -1 for the link
+ * between a client and its site.
+ */
 export interface Leg {
   readonly fibre: number;
   /** True when travelling from the link's end a to its end b. */
@@ -41,7 +47,8 @@ export type LossReason = 'cut' | 'loss' | 'resent' | 'down' | 'overload' | 'bloc
 export type InterceptAction = 'drop' | 'double' | 'hold' | 'release';
 
 /**
- * A message, from when it is sent until it is delivered or lost. Only the network changes `route`, `dueAt` and `status`.
+ * A message, from when it is sent until it is delivered or lost. Only the kernel's network code may
+ * change `route`, `dueAt` and `status`.
  */
 export interface Flight {
   readonly id: number;
@@ -62,7 +69,11 @@ export interface Flight {
   dueAt: Micros;
   /** `waiting` means that the message has arrived but is held by a fault, or the receiving host is paused. */
   status: 'flying' | 'waiting' | 'delivered' | 'died';
-  /** How the message was lost. `fibre` is the link (-1 at an endpoint); `where` is 0 to 1000 along it. */
+  /**
+   * When, why and where the message was lost, or null if it was not. `fibre` is the index of the
+   * link, or -1 if the message was lost at an endpoint. `where` is the position along the link,
+   * from 0 to 1000.
+   */
   death: {
     readonly at: Micros;
     readonly why: LossReason;
@@ -72,15 +83,22 @@ export interface Flight {
   readonly payload: unknown;
 }
 
-/** What clients choose their replicas by. */
+/**
+ * The state of the network and the hosts after a change. Clients use it to choose which replica to
+ * send their requests to.
+ */
 export interface RoutingChange {
-  /** `network`: the cuts have changed or a client has moved. `hosts`: a host has crashed or restarted. */
+  /**
+   * What changed. `network` means that a link was cut or healed, or that a client moved. `hosts`
+   * means that a host crashed or restarted.
+   */
   readonly cause: 'network' | 'hosts';
-  /** By link: the position of its cut, or -1 if it is intact. */
+  /** For each network link, the position of its cut, or -1 if the link is intact. */
   readonly cuts: readonly number[];
   readonly isUp: (slot: Slot) => boolean;
 }
 
+/** The interface through which the kernel drives the simulated clients. */
 export interface ClientPort {
   /** The operations so far. Used to look up a value's version id when the user replies in place of a replica. */
   readonly history?: {
@@ -100,13 +118,22 @@ export interface ClientPort {
    * succeed.
    */
   sentAgain(id: OperationId): void;
-  /** True if the client is not waiting for this operation: it has ended or never began. */
+  /**
+   * Returns true if no client is waiting for this operation, because the operation has ended or
+   * never began.
+   */
   isOver(id: OperationId): boolean;
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
   openOperation?(client: ClientId): OperationId | null;
-  /** The client sends its open request again, or else ends it with an unknown outcome. */
+  /**
+   * Makes the client stop waiting for its open request. If `resends` is true, the client sends the
+   * request again. Otherwise it ends the operation with an unknown outcome.
+   */
   stopWaiting?(now: Micros, client: ClientId, resends: boolean, out: ClientOut): void;
-  /** Sets how many requests per second the waiting room lets through; 0 means no limit. */
+  /**
+   * Sets how many client requests per second the waiting room (an admission queue in front of the
+   * service) lets through. A rate of 0 means no limit.
+   */
   setAdmissionRate(now: Micros, rate: number, out: ClientOut): void;
   /** Applies a `move` intervention: the client moves to site `to.place` and sends its requests to `to.replica`. */
   move(
@@ -114,10 +141,14 @@ export interface ClientPort {
     to: { readonly slot: Slot; readonly replica: ReplicaId; readonly place: number },
   ): void;
   reroute?(change: RoutingChange): void;
-  /** Called when some replicas (selected by `isThere`) switch protocol. Requests pending there get no reply. */
-  switched(now: Micros, isThere: (slot: Slot) => boolean): void;
+  /**
+   * Called when a service switches protocol. `isSwitched` returns true for that service's replicas,
+   * whose pending requests will get no reply.
+   */
+  switched(now: Micros, isSwitched: (slot: Slot) => boolean): void;
 }
 
+/** The actions that the kernel offers to the simulated clients. */
 export interface ClientOut {
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void;
   setAlarm(client: ClientId, at: Micros, token: number): void;
@@ -125,19 +156,26 @@ export interface ClientOut {
   draw(purpose: string, client: ClientId, ordinal: number): number;
 }
 
-/** An observer of which each clone of the run gets its own copy. */
+/** An observer that can be cloned, so that each clone of the simulation gets its own copy. */
 export interface Observer extends RunObserver {
   clone(): Observer;
 }
 
-/** Observes one run. Without `clone`, it hears nothing of the run's clones, unless it `isShared` by them all. */
+/**
+ * A set of optional callbacks that the kernel calls as events happen. When the simulation is
+ * cloned, an observer with `clone` is copied, an observer with `isShared` is shared with the clone,
+ * and any other observer stays with the original only.
+ */
 export interface RunObserver {
   clone?(): Observer;
   readonly isShared?: true;
   sent?(flight: Flight): void;
   delivered?(flight: Flight): void;
   died?(flight: Flight): void;
-  /** A packet was lost; its message will be retransmitted at `message.sentAt`. */
+  /**
+   * Called when `packet`, one transmission of `message`, is lost. The message will be retransmitted
+   * at `message.sentAt`.
+   */
   resent?(packet: Flight, message: Flight): void;
   /** Called just before a replica processes a request. */
   invoked?(now: Micros, slot: Slot, request: Request): void;
@@ -157,10 +195,16 @@ export interface RunObserver {
    * delivered after this call.
    */
   pairChanged?(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void;
-  /** A live replica was paused or resumed. `resumed` is called before its backlog is processed. */
+  /**
+   * Called when a running replica is paused. `resumed` is called when the replica resumes, before
+   * it processes its queued inputs.
+   */
   paused?(now: Micros, slot: Slot): void;
   resumed?(now: Micros, slot: Slot): void;
-  /** A service switched mode. `protocol` is the new protocol, or null if unchanged. */
+  /**
+   * Called after a service has switched its consistency mode. `protocol` is the new protocol, or
+   * null if the protocol did not change.
+   */
   switched?(now: Micros, service: number, protocol: ProtocolInfo | null, mode: string): void;
   /** Called just before a service switches protocol. */
   switching?(service: number): void;
@@ -168,23 +212,28 @@ export interface RunObserver {
   intervening?(intervention: { readonly kind: string }): void;
 }
 
+/** A read-only view of a replica, for observers and metrics. */
 export interface ReplicaView {
   readonly slot: Slot;
   readonly service: number;
   readonly id: ReplicaId;
   readonly host: number;
   readonly up: boolean;
-  /** How many times it has started. */
+  /** The number of times that the replica has started, including its first start. */
   readonly boots: number;
-  /** A paused replica keeps its state but takes no input and fires no timers. Implies `up`. */
+  /**
+   * True while the replica is paused. A paused replica keeps its state and still counts as `up`,
+   * but takes no input and fires no timers.
+   */
   readonly paused: boolean;
   /** Offset of the replica's clock from true time, in microseconds. */
   readonly clockOffset: Micros;
   readonly protocol: Protocol<ProtocolTypes>;
   /** True if the service has switched protocol but this replica has not applied the switch yet. */
   readonly outdated: boolean;
-  /** Undefined while crashed. */
+  /** The protocol's in-memory state, or undefined while the replica is down. */
   readonly state: object | undefined;
   readonly journal: readonly { readonly kind: string }[];
+  /** The number of records in `journal` that are durable on disk. */
   readonly synced: number;
 }

@@ -4,6 +4,10 @@
  */
 import type { OperationId } from '../model.ts';
 
+/**
+ * A label for one use of randomness, such as disk latency. Draws with different labels are
+ * independent.
+ */
 export interface Purpose {
   readonly name: string;
   readonly hash: number;
@@ -16,7 +20,10 @@ export interface RecordedDraw {
   readonly value: number;
 }
 
-/** Mixes the 32-bit integer `x` into hash `h`, in the style of splitmix. Bijective in `h`. */
+/**
+ * Mixes the 32-bit integer `x` into the hash `h`, in the style of splitmix. For a given `x`,
+ * different values of `h` give different results.
+ */
 export function mixHash(h: number, x: number): number {
   let z = Math.imul(h ^ x, 0x9e3779b1) + 0x6d2b79f5;
   z = Math.imul(z ^ (z >>> 16), 0x21f0aaad);
@@ -34,22 +41,29 @@ export function purpose(name: string): Purpose {
   return { name, hash: hashText(name) };
 }
 
+/** Returns the bits of an integer above its lowest 32. */
 export const upper = (x: number): number => Math.floor(x * 2 ** -32) | 0;
 
-/** A non-negative id for one attempt of a client operation, carried by every message that results from it. */
+/**
+ * Returns a non-negative id for one attempt of a client operation. Every message that results from
+ * the attempt carries this id as its `cause`.
+ */
 export function attemptCause(id: OperationId, attempt: number): number {
   return id * 128 + (attempt % 128);
 }
 
 /**
- * The id carried by all messages that a timer's `ordinal`-th firing causes. Negative, so that it cannot collide with a
- * client request's id.
+ * Returns the id that all messages caused by a timer's `ordinal`-th firing carry as their `cause`.
+ * The id is negative, so that it cannot collide with the id of a client's attempt.
  */
 export function timerCause(slot: number, timerHash: number, ordinal: number): number {
   return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
 }
 
-/** Inputs of the next random draw. A shared typed array, because passing them as arguments would allocate. */
+/**
+ * The inputs of the next random draw. They are kept in a shared typed array, because passing them
+ * as arguments would allocate memory.
+ */
 const key = new Int32Array(6);
 
 /** Sets the inputs that `keyedDraw` hashes into a random number. Any call to `KeyedRandom.uniform` overwrites them. */
@@ -98,7 +112,10 @@ export class KeyedRandom {
     return value;
   }
 
-  /** Precomputes a hash prefix for `keyedDraw`. That is faster than `uniform`, but bypasses `recorder`. */
+  /**
+   * Hashes the seed, `purpose` and `entity` into a prefix for `keyedDraw`. Drawing with a saved
+   * prefix is faster than calling `uniform`, but such draws are not reported to `recorder`.
+   */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);
   }

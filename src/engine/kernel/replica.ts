@@ -1,4 +1,8 @@
-/** A replica with its journal, timers and pending effects. Only the synced part of the journal survives a crash. */
+/**
+ * The kernel's record of one replica: its protocol state, its journal on disk, its timers, and the
+ * outgoing messages that wait for a disk sync. Only the synced part of the journal survives a
+ * crash.
+ */
 import type {
   Input,
   Micros,
@@ -32,9 +36,12 @@ export class Replica implements ReplicaView {
   protocol: Protocol<ProtocolTypes>;
   config: object;
   syncInterval: Micros;
-  /** Id of the first message sent after the last protocol switch. Lower ids belong to the old protocol. */
+  /**
+   * The id of the first message sent after the last protocol switch. Messages with lower ids belong
+   * to the old protocol.
+   */
   since = 0;
-  /** Mode switches not yet applied because the replica was down or paused. */
+  /** The mode switches that have not been applied yet because the replica was down or paused. */
   missed: readonly ModeTransition[] = [];
   outdated = false;
   state: object | undefined = undefined;
@@ -43,7 +50,7 @@ export class Replica implements ReplicaView {
   /** Number of records truncated from the front of the journal. */
   base = 0;
   timers = new Map<string, number>();
-  /** The sender of each request that has not been answered yet. */
+  /** The sender of each request that has not been answered yet, by operation id. */
   open = new Map<OperationId, Endpoint>();
   /** Outgoing messages and replies that wait for a disk sync, in order. */
   held: Transit[] = [];
@@ -52,7 +59,10 @@ export class Replica implements ReplicaView {
   private syncsToReport: readonly SyncToReport[] = [];
   boots = 0;
   paused = false;
-  /** Time of the next sync of a periodic commit log; Infinity if none is planned. */
+  /**
+   * The time of the next periodic disk sync, or Infinity if none is scheduled. Periodic syncs are
+   * used only if `syncInterval` is not 0.
+   */
   lazySyncAt: Micros = Infinity;
   private lazySyncDue = false;
   clockOffset: Micros = 0;
@@ -75,7 +85,10 @@ export class Replica implements ReplicaView {
     this.syncInterval = syncInterval;
   }
 
-  /** The run-wide index (`Slot`) of replica `id` of this service. A service's replicas have consecutive indices. */
+  /**
+   * Returns the run-wide index (`Slot`) of replica `id` of this service. A service's replicas have
+   * consecutive indices.
+   */
   slotOf(id: ReplicaId): Slot {
     return this.slot - this.id + id;
   }
@@ -105,17 +118,17 @@ export class Replica implements ReplicaView {
   catchUp(): boolean {
     let protocolChanged = false;
     while (this.up && this.missed.length > 0) {
-      const [succeed, ...later] = this.missed;
+      const [transition, ...later] = this.missed;
       this.missed = later;
-      protocolChanged = this.applyModeSwitch(succeed!) || protocolChanged;
+      protocolChanged = this.applyModeSwitch(transition!) || protocolChanged;
     }
     if (this.missed.length === 0) this.outdated = false;
     return protocolChanged;
   }
 
   /** Applies one mode switch. As a simplification, the converted state reaches the disk instantly. */
-  private applyModeSwitch(succeed: ModeTransition): boolean {
-    const successor = succeed(this);
+  private applyModeSwitch(transition: ModeTransition): boolean {
+    const successor = transition(this);
     if (!successor) return false;
     const { protocol, config, syncInterval, journal } = successor;
     Object.assign(this, { protocol, config, syncInterval });
@@ -138,11 +151,18 @@ export class Replica implements ReplicaView {
     if (wait) this.gate = this.appended;
   }
 
+  /**
+   * Arranges for the protocol to get a `synced` input once `record`, which was just appended, is on
+   * disk.
+   */
   announce(record: JournalRecord, reason: Reason): void {
     this.syncsToReport = [...this.syncsToReport, { record, number: this.appended, reason }];
   }
 
-  /** Removes the newly synced records from `syncsToReport`. Returns the newest, to report to the protocol. */
+  /**
+   * Removes the records that are now on disk from `syncsToReport`. Returns the newest of them,
+   * which the caller reports to the protocol.
+   */
   takeAnnounced(): SyncToReport | undefined {
     if (this.syncsToReport.length === 0) return undefined;
     const latest = this.syncsToReport.findLast(({ number }) => number <= this.onDisk);
@@ -179,6 +199,7 @@ export class Replica implements ReplicaView {
     return this.wantsSync;
   }
 
+  /** Removes and returns the outgoing messages whose journal records are now on disk. */
   release(): readonly Transit[] {
     const waiting = this.held.findIndex(({ after }) => after > this.onDisk);
     return this.held.splice(0, waiting < 0 ? this.held.length : waiting);
@@ -255,6 +276,7 @@ export class Replica implements ReplicaView {
   }
 }
 
+/** Creates the replicas of all services, in the order of their run-wide indices. */
 export function replicasOf(spec: KernelSpec): readonly Replica[] {
   const replicas: Replica[] = [];
   spec.services.forEach(({ protocol, replicas: members }, service) =>

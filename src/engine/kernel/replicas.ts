@@ -1,3 +1,15 @@
+/**
+ * Runs the replicas of all services. For each input (a message, a timer, a finished disk sync or an
+ * operator's request), it calls the protocol's `step` and then applies the effects that the step
+ * recorded. It also applies the faults that affect a host: crashes, pauses, clock skew and slow
+ * disks.
+ *
+ * An incoming message first passes the `DeliveryFilter`, which may drop or hold it, and then waits
+ * in the host's queue if the host takes time to process inputs. An outgoing message is held back
+ * until the journal records written before it are on disk, so a crash can never lose a record that
+ * the protocol had to persist before sending. A replica that is down or paused never takes a step.
+ */
+
 import type { Input, Micros, ProtocolTypes, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
 import { Clocks } from './clocks.ts';
@@ -28,7 +40,7 @@ import type { Reason } from './transit.ts';
 const TIMEOUT = purpose('timeout');
 const BOOT = hashText('boot');
 const SWITCH = hashText('switch');
-const QUEUE = 32;
+const DEFAULT_QUEUE_CAPACITY = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
 
@@ -40,7 +52,9 @@ export class Replicas implements HostPort {
   readonly clocks: Clocks;
   private readonly outbox: Outbox;
   private readonly disks: readonly Disk[];
-  /** Each host's input queue; null if none of its replicas has a service time. */
+  /**
+   * The input queue of each host. An entry is null if the host's replicas process inputs instantly.
+   */
   readonly hostQueues: readonly (HostQueue | null)[];
   private readonly serviceTimes: readonly Micros[];
   readonly timers: Timers;
@@ -82,10 +96,10 @@ export class Replicas implements HostPort {
 
   boot(replica: Replica): void {
     const { core } = this;
-    const again = replica.boots > 0;
+    const isRestart = replica.boots > 0;
     replica.boot();
     core.traced(TRACED.started, replica.slot);
-    const restartObservers = again ? core.subscribers.restarted : [];
+    const restartObservers = isRestart ? core.subscribers.restarted : [];
     for (const observer of restartObservers) observer.restarted(core.now, replica.slot);
     this.begin(replica, timerCause(replica.slot, BOOT, replica.boots));
   }
@@ -146,15 +160,15 @@ export class Replicas implements HostPort {
 
   private hostQueueOf(replicas: readonly Replica[], host: HostSpec): HostQueue | null {
     const takesTime = replicas.some(({ slot }) => this.serviceTimes[slot]! > 0);
-    return takesTime ? new HostQueue(host.queue ?? QUEUE, host.queueCounts === 'requests') : null;
+    return takesTime ? new HostQueue(host.queue ?? DEFAULT_QUEUE_CAPACITY, host.queueCounts === 'requests') : null;
   }
 
-  onTimerEvent(named: number): void {
+  onTimerEvent(timerIndex: number): void {
     const { now } = this.core;
-    const timer = this.timers.onQueuedEvent(now, named, this.all, this.queueTimer);
+    const timer = this.timers.onQueuedEvent(now, timerIndex, this.all, this.queueTimer);
     if (!timer) return;
     const replica = this.all[timer.replica]!;
-    if (replica.paused) this.deliveryFilter.defer({ timer: named, deadline: now }, replica.host);
+    if (replica.paused) this.deliveryFilter.defer({ timer: timerIndex, deadline: now }, replica.host);
     else this.timeout(replica, timer);
   }
 
@@ -240,7 +254,10 @@ export class Replicas implements HostPort {
     }
   }
 
-  /** Delivers a membership or leadership change request to the replicas it concerns. Down or paused ones miss it. */
+  /**
+   * Delivers a request to change the membership or the leader to the replicas that it concerns.
+   * Replicas that are down or paused miss the request.
+   */
   deliverOperatorRequest(request: OperatorRequest): void {
     const { now: order } = this.core;
     const epoch = highestEpoch(this.all, request.service);
@@ -265,7 +282,8 @@ export class Replicas implements HostPort {
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocolNames[service] !== protocol.name;
     this.protocolNames[service] = protocol.name;
-    // Tell old-protocol messages from new ones by message id. Their send times could be equal.
+    // Use message ids to distinguish the old protocol's messages from the new protocol's, because
+    // their send times could be equal.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;
@@ -313,9 +331,12 @@ export class Replicas implements HostPort {
     this.receive(transit);
   }
 
-  /** Fires a timer that waited for a pause to end or for an intervention, unless it has been reset since. */
-  fireDeferredTimer({ timer: named, deadline }: DueTimer): void {
-    const timer = this.timers.fire(named, deadline, this.all);
+  /**
+   * Fires a timer that was postponed while its host was paused, or that the user triggers by hand.
+   * Does nothing if the timer's deadline has changed in the meantime.
+   */
+  fireDeferredTimer({ timer: timerIndex, deadline }: DueTimer): void {
+    const timer = this.timers.fire(timerIndex, deadline, this.all);
     if (timer) this.timeout(this.all[timer.replica]!, timer);
   }
 

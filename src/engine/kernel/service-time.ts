@@ -1,11 +1,17 @@
-/** Which inputs wait in a host's queue, and for how long they keep the host busy. */
+/**
+ * Classifies the messages that arrive at a host's queue, and computes how long the host takes to
+ * process each message.
+ */
 import type { Micros, ProtocolTypes, Request } from '../model.ts';
 import { isClientLeg } from './envelopes.ts';
 import type { WorkKind } from './offered-work.ts';
 import type { Replica } from './replica.ts';
 import type { Transit } from './transit.ts';
 
-/** True for a client's request, whether it arrives directly or is forwarded by another replica. */
+/**
+ * Returns true if the message is a client's request, whether it arrives directly or is forwarded by
+ * another replica.
+ */
 const isRequest = ({ protocol }: Replica, transit: Transit): boolean =>
   isClientLeg(transit)
     ? transit.kind === 'request'
@@ -17,7 +23,10 @@ export function workKindOf(replica: Replica, transit: Transit): WorkKind {
   return (payload.request ?? payload).op?.f === 'read' ? 'reads' : 'writes';
 }
 
-/** `unit` is the replica's service time for a client's request. */
+/**
+ * Returns how long the replica takes to process a message. `unit` is the time that the replica
+ * takes for one client request.
+ */
 export function serviceTimeOf({ protocol }: Replica, transit: Transit, unit: Micros): Micros {
   if (unit === 0 || isClientLeg(transit) || !protocol.serviceMicros) return unit;
   return protocol.serviceMicros(transit.payload as ProtocolTypes['Message'], unit);

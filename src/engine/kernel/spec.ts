@@ -23,9 +23,15 @@ export interface ReplicaSpec {
   /** Index of the replica's host. A host runs at most one replica of each service. */
   readonly host: number;
   readonly config: object;
-  /** For a periodic commit log: the delay from the first unsynced record to the sync. 0 syncs at once. */
+  /**
+   * The delay from the first unsynced journal record to the next disk sync, for a commit log that
+   * is synced periodically. If it is 0, the journal is synced at once.
+   */
   readonly syncInterval?: Micros;
-  /** Service time per input; absent or 0 means instantaneous. */
+  /**
+   * The time that the replica takes to process one input. If it is absent or 0, inputs are
+   * processed instantly.
+   */
   readonly serviceMicros?: Micros;
 }
 
@@ -40,18 +46,23 @@ export interface HostSpec {
   /** How long the disk takes to sync one batch of writes (a group commit). If null, syncs are instant. */
   readonly disk: Delay | null;
   readonly clockOffset: Micros;
-  /** Microseconds that the clock gains per true second (negative: loses). Defaults to 0. */
+  /**
+   * The microseconds that the host's clock gains per true second. It is negative for a slow clock,
+   * and defaults to 0.
+   */
   readonly clockDrift?: number;
   /** Input queue capacity (default 32). Applies only if the host's replicas take time to process inputs. */
   readonly queue?: number;
   readonly queueCounts?: 'inputs' | 'requests';
 }
 
+/** The link between a client and the site at which it is located. */
 export interface AccessSpec {
   readonly site: number;
   readonly delay: Delay;
 }
 
+/** The protocol, configuration and journal that a replica has after its service switches mode. */
 export interface Successor {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly config: object;
@@ -61,7 +72,7 @@ export interface Successor {
 }
 
 /** Returns the protocol and configuration that a running replica uses after a mode switch, or null if unchanged. */
-export type ModeTransition = (was: ReplicaView) => Successor | null;
+export type ModeTransition = (replica: ReplicaView) => Successor | null;
 
 /** A scripted or user intervention, with the names of hosts and links resolved to indices. */
 export type ResolvedIntervention =
@@ -173,14 +184,20 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
-  /** Set if this release is automatic, at the end of a timed hold. `nth` is then the held message's id. */
+  /**
+   * Set if this is the automatic release at the end of a timed hold. In that case `nth` is the id
+   * of the held message.
+   */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;
 }
 
 export interface FibreCondition {
-  /** Probability that a message entering the link is lost. Excludes temporary loss (see `stormUntil`). */
+  /**
+   * The probability that a message entering the link is lost. It does not include the extra loss
+   * during a storm (see `stormUntil`).
+   */
   readonly loss: number;
   /** Extra latency each time a message crosses the link. */
   readonly extra: Micros;
@@ -240,19 +257,32 @@ export interface KernelSpec {
   readonly services: readonly ServiceSpec[];
   readonly hosts: readonly HostSpec[];
   readonly network: Network;
-  /** If set, randomly lost messages are retransmitted as in TCP. Otherwise messages are datagrams. */
+  /**
+   * Creates the layer that retransmits randomly lost messages, as TCP does. If it is absent, a lost
+   * message stays lost.
+   */
   readonly streams?: StreamsFor;
-  /** Required for interventions on single messages. */
+  /**
+   * Creates the handler of interventions on single messages. It is required if the run has such
+   * interventions.
+   */
   readonly interception?: InterceptionFor;
   /** Builds the messages for calls between services. Required if services call each other. */
   readonly calls?: CallsFor;
   readonly clients: ClientPort;
   readonly accessLinks: readonly AccessSpec[];
   readonly observers: readonly RunObserver[];
-  /** Scripted interventions, each with `at` > 0. Simultaneous ones run in list order. */
+  /**
+   * The interventions that are known in advance, each with `at` > 0. Interventions with the same
+   * time are applied in list order.
+   */
   readonly interventions: readonly ResolvedIntervention[];
   readonly onRandomDraw?: (drawn: RecordedDraw) => void;
   readonly trace?: Trace;
-  /** What this was built from. The interception reads `manualFrom`, and the assertions exempt some scenarios. */
+  /**
+   * The scenario that this spec was built from. `Interception` reads its `manualFrom`, the time
+   * from which the user steps the run by hand. The kernel's assertions use the scenario to decide
+   * whether to skip their checks.
+   */
   readonly scenario?: { readonly manualFrom?: Micros };
 }

@@ -1,15 +1,19 @@
 /**
- * TCP-like retransmission of randomly lost messages, with one connection per sender and receiver.
- * - A lost message is resent after a round trip plus 200 ms (RFC 6298 with Linux's minimum), doubling with each
- * timeout.
- * - If a later message arrives, the receiver reports the gap and the sender resends early (RFC 8985, RACK).
- * - Later messages wait at the receiver until the gap is closed.
+ * Retransmits randomly lost messages as TCP does, with one connection for each pair of sender and
+ * receiver.
+ * - A lost message is resent after a round trip plus 200 ms (RFC 6298, with Linux's minimum). This
+ *   timeout doubles each time that it expires.
+ * - If a later message arrives first, the receiver reports the gap and the sender resends early
+ *   (RFC 8985, RACK).
+ * - Later messages wait at the receiver until the missing message arrives.
  *
- * Messages lost to cuts, blocks or the sender's crash are not resent. Costs nothing while no message is lost.
+ * Messages that are lost to a cut link, a `block` fault or the sender's crash are not resent. This
+ * module does almost no work while no message is lost.
  *
- * Simplifications: gap reports are never lost, there is no window, a client that has moved resends from its old
- * site, and buffered messages are delivered when a cut makes a gap permanent. A tail loss probe for a single
- * packet would come no sooner than the timeout (RFC 8985, 7.2).
+ * The model has these simplifications. Gap reports are never lost, and there is no window. A client
+ * that has moved resends from its old site. If a cut makes a gap permanent, the buffered messages
+ * are delivered. There is no tail loss probe, which for a single packet would come no sooner than
+ * the timeout (RFC 8985, 7.2).
  */
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
@@ -19,11 +23,11 @@ import type { Network } from './spec.ts';
 import type { Transit } from './transit.ts';
 
 /** Time added to the round trip to get the retransmission timeout. The value is Linux's TCP_RTO_MIN. */
-const LEAST_VARIANCE: Micros = 200_000;
+const MIN_RTO_MARGIN: Micros = 200_000;
 /** The sender abandons a lost message and its connection after this long without progress (as etcd does). */
 const CONNECTION_TIMEOUT: Micros = 5_000_000;
 /** Salt that gives each retransmission different random draws. */
-const RESENT = 0x7c;
+const RESEND_SALT = 0x7c;
 
 export interface StreamPort {
   readonly network: Network;
@@ -33,20 +37,21 @@ export interface StreamPort {
 }
 
 /**
- * Head-of-line blocking on one connection: the messages in `blockedMessages` have arrived, but wait for earlier ones in
- * `missingMessages`. Both hold indices into the in-flight list.
+ * The state of head-of-line blocking on one connection. The messages in `blockedMessages` have
+ * arrived, but wait for the earlier messages in `missingMessages`. Both lists hold indices into the
+ * list of in-flight messages.
  */
 interface Gaps {
   readonly missingMessages: readonly number[];
   readonly blockedMessages: readonly number[];
 }
-const NONE: Gaps = { missingMessages: [], blockedMessages: [] };
+const NO_GAPS: Gaps = { missingMessages: [], blockedMessages: [] };
 
 /**
  * Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number.
  */
-const ENDS = 2 ** 20;
-const connectionOf = ({ from, to }: Transit): number => from * ENDS + to;
+const MAX_ENDPOINTS = 2 ** 20;
+const connectionOf = ({ from, to }: Transit): number => from * MAX_ENDPOINTS + to;
 
 export type StreamsFor = (core: Core, port: StreamPort) => Streams;
 
@@ -91,9 +96,9 @@ export class Streams {
     const gaps = this.gapsByConnection.get(connection);
     if (!gaps) return;
     const { places } = this.port.inFlight;
-    const others = (place: number): boolean => places[place] !== transit;
-    const missing = gaps.missingMessages.filter(others);
-    const waiting = gaps.blockedMessages.filter(others);
+    const isOtherMessage = (place: number): boolean => places[place] !== transit;
+    const missing = gaps.missingMessages.filter(isOtherMessage);
+    const waiting = gaps.blockedMessages.filter(isOtherMessage);
     transit.resent = null;
     transit.waits = false;
     const isFree = (place: number): boolean =>
@@ -102,7 +107,7 @@ export class Streams {
     for (const place of next) this.deliver(places[place]!, place);
     const left = {
       missingMessages: [...missing, ...next],
-      blockedMessages: waiting.filter((one) => !isFree(one)),
+      blockedMessages: waiting.filter((place) => !isFree(place)),
     };
     if (left.missingMessages.length === 0) this.gapsByConnection.delete(connection);
     else this.gapsByConnection.set(connection, left);
@@ -119,11 +124,11 @@ export class Streams {
     if (abandoned) return false;
     const { losses, since } = resent ?? { losses: 0, since: sentAt };
     const timeouts = resent ? resent.timeouts + (resent.runsOutAt === sentAt ? 1 : 0) : 0;
-    const runsOutAt = sentAt + (2 * (dueAt - sentAt) + LEAST_VARIANCE) * 2 ** timeouts;
+    const runsOutAt = sentAt + (2 * (dueAt - sentAt) + MIN_RTO_MARGIN) * 2 ** timeouts;
     if (runsOutAt > since + CONNECTION_TIMEOUT) return false;
     const packet = transit.clone();
     if (resent === null) this.openGap(connectionOf(transit), place);
-    const drawIndex = mixHash(transit.index, RESENT + losses);
+    const drawIndex = mixHash(transit.index, RESEND_SALT + losses);
     transit.resent = {
       losses: losses + 1,
       since,
@@ -138,14 +143,17 @@ export class Streams {
   }
 
   private openGap(connection: number, place: number): void {
-    const { missingMessages, blockedMessages } = this.gapsByConnection.get(connection) ?? NONE;
+    const { missingMessages, blockedMessages } = this.gapsByConnection.get(connection) ?? NO_GAPS;
     this.gapsByConnection.set(connection, {
       missingMessages: [...missingMessages, place],
       blockedMessages,
     });
   }
 
-  /** True if a message sent before `transit` is still missing. May also fast-retransmit the missing message. */
+  /**
+   * Returns true if a message sent before `transit` is still missing. It may also trigger a fast
+   * retransmit of the missing message.
+   */
   private isBlockedByGap(transit: Transit, { missingMessages }: Gaps): boolean {
     const { places } = this.port.inFlight;
     const earlier = missingMessages.filter((place) => places[place]!.id < transit.id);

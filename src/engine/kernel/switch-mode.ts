@@ -4,7 +4,10 @@ import type { Replicas } from './replicas.ts';
 import type { ResolvedIntervention } from './spec.ts';
 import { TRACED } from './trace.ts';
 
-/** Applies a `switch` intervention to a service's replicas, and tells its clients and the observers. */
+/**
+ * Switches a service's replicas to another consistency mode, and notifies the clients and the
+ * observers.
+ */
 export function switchMode(
   core: Core,
   replicaSet: Replicas,
@@ -13,13 +16,13 @@ export function switchMode(
 ): void {
   core.traced(TRACED.switch, intervention.service);
   core.trace.text(intervention.mode);
-  const leaves = ({ service, protocol }: ReplicaView): boolean =>
+  const changesProtocol = ({ service, protocol }: ReplicaView): boolean =>
     service === intervention.service && protocol.name !== intervention.protocol.name;
-  if (replicaSet.all.some(leaves))
+  if (replicaSet.all.some(changesProtocol))
     for (const observer of core.subscribers.switching) observer.switching(intervention.service);
   const protocolChanged = replicaSet.switchMode(intervention);
-  const isThere = (slot: Slot): boolean => replicaSet.all[slot]!.service === intervention.service;
-  if (protocolChanged) clients.switched(core.now, isThere);
+  const isInService = (slot: Slot): boolean => replicaSet.all[slot]!.service === intervention.service;
+  if (protocolChanged) clients.switched(core.now, isInService);
   const protocol = protocolChanged ? intervention.protocol : null;
   for (const observer of core.subscribers.switched)
     observer.switched(core.now, intervention.service, protocol, intervention.mode);

@@ -1,9 +1,10 @@
 /**
- * Replicas' named timers. Postponing a timer costs no queue operation: its event fires early, sees the new
- * deadline and is requeued.
+ * The named timers of replicas. Protocols postpone timers very often, for example on every
+ * heartbeat, so postponing does not touch the event queue. The timer's event fires at the old time,
+ * finds the new deadline, and is queued again.
  *
- * A timer named `kind/identity` belongs to one operation and is deleted once idle; others keep their firing count
- * for the whole run.
+ * A timer whose name contains a slash (`kind/identity`) belongs to one operation, and is deleted
+ * once it is idle. Other timers exist for the whole run, and keep their count of firings.
  */
 import type { Micros } from '../model.ts';
 import { ln } from './exact-math.ts';
@@ -13,7 +14,10 @@ import type { Replica } from './replica.ts';
 interface Timer {
   readonly replica: number;
   readonly name: string;
-  /** Hash of the name, computed lazily, since most per-operation timers never need it. */
+  /**
+   * The hash of `name`, or null until it is first needed. Most timers that belong to one operation
+   * never need it.
+   */
   nameHash: number | null;
   readonly isTemporary: boolean;
   /** When the deadline was last set. */
@@ -22,13 +26,17 @@ interface Timer {
   deadline: Micros;
   /** Time of the timer's current queued event; Infinity if none. */
   queuedAt: Micros;
-  /** How many events in the event queue belong to this timer, including ones for outdated deadlines. */
+  /**
+   * How many events in the event queue belong to this timer, including events for outdated
+   * deadlines.
+   */
   queuedEventCount: number;
   firingCount: number;
 }
 
 export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firingCount'>>;
 export type RunningTimer = Readonly<Pick<Timer, 'setAt' | 'deadline'>>;
+/** A callback that adds an event for the timer with index `timer` to the event queue. */
 export type QueueTimer = (at: Micros, timer: number) => void;
 
 /**
@@ -54,7 +62,10 @@ export class Timers {
     return (timer.nameHash ??= hashText(timer.name));
   }
 
-  /** Sets a timer's deadline. Queues no new event if one already queued will fire by then. */
+  /**
+   * Sets a timer's deadline. A new event is queued only if the timer has no queued event at or
+   * before that deadline.
+   */
   set(index: number, now: Micros, deadline: Micros, queue: QueueTimer): void {
     const timer = this.timers[index]!;
     timer.setAt = now;

@@ -1,13 +1,20 @@
 /**
- * The trace hash: a rolling hash of each event's time, kind, entities and integer payload. It can be read at any point
- * in a run. Data kept only for display or metrics is not hashed.
+ * Computes the trace hash, a fingerprint of everything that has happened in a run. It is a rolling
+ * 64-bit hash of each event's time, kind, entities and integer payload, and can be read at any
+ * point. Tests compare it with stored (golden) values to detect any change in behaviour.
+ *
+ * Data that is kept only for display or metrics is not hashed. The order of a message's fields
+ * affects the hash, and so does a new numeric field, even if it is 0.
  */
 import type { Micros } from '../model.ts';
 import { hashText, mixHash, upper } from './random.ts';
 import { isClientLeg } from './envelopes.ts';
 import type { Transit } from './transit.ts';
 
-/** Event kind codes in the trace hash. Append only: every golden hash depends on them. */
+/**
+ * The code of each kind of event in the trace hash. Only append to this list, because the hashes
+ * stored in tests depend on these codes.
+ */
 export const TRACED = {
   started: 1,
   delivered: 2,
@@ -39,7 +46,10 @@ export const TRACED = {
   transfer: 28,
 } as const;
 
-/** Caps the cache of string hashes, which one-off strings such as digests would otherwise grow forever. */
+/**
+ * The size limit of the cache of string hashes. Without it, strings that occur only once, such as
+ * digests, would make the cache grow forever.
+ */
 const MAX_CACHED_STRINGS = 4096;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -73,7 +83,10 @@ export class Trace {
     this.foldIntoHash(end + 1);
   }
 
-  /** Hashes a message's delivery or loss. `numbers`: the payload's numeric fields, if precomputed. */
+  /**
+   * Adds a message's delivery or loss to the hash. `numbers` holds the payload's numeric fields, or
+   * is null if they must be read from the payload.
+   */
   message(time: Micros, kind: number, transit: Transit, numbers: readonly number[] | null): void {
     const { carries, payload } = transit;
     words[0] = kind;
@@ -97,6 +110,7 @@ export class Trace {
     this.foldIntoHash(1);
   }
 
+  /** Adds an integer of up to 53 bits to the hash. */
   whole(x: number): void {
     this.foldIntoHash(put(0, x));
   }
@@ -111,9 +125,9 @@ export class Trace {
   }
 
   protected foldIntoHash(end: number): void {
-    const { hashHalves: lanes } = this;
-    let low = lanes[0]!;
-    let high = lanes[1]!;
+    const { hashHalves: halves } = this;
+    let low = halves[0]!;
+    let high = halves[1]!;
     for (let i = 0; i < end; i++) {
       const x = words[i]!;
       low = Math.imul(low ^ x, 0x9e3779b1);
@@ -121,8 +135,8 @@ export class Trace {
       high = Math.imul((high + x) | 0, 0x85ebca6b);
       high = (high << 17) | (high >>> 15);
     }
-    lanes[0] = low;
-    lanes[1] = high;
+    halves[0] = low;
+    halves[1] = high;
   }
 
   /** Folds the buffer into the trace hash if it is nearly full. Returns the index at which to write the next number. */
@@ -141,7 +155,10 @@ export class Trace {
     return hash;
   }
 
-  /** A class of messages is mostly of one kind, so remembering its latest kind saves a lookup per message. */
+  /**
+   * Returns the hash of a message's kind. Consecutive messages of one class usually have the same
+   * kind, so each class caches its latest kind, which saves a map lookup per message.
+   */
   private hashOfKind({ classIndex, kind }: Transit): number {
     const latest = (this.kindHashCache[classIndex] ??= { kind, hash: this.hashOf(kind) });
     if (latest.kind !== kind) {

@@ -1,6 +1,10 @@
 import type { MessageClass, Micros, OperationId, VersionId } from '../model.ts';
 import type { LossReason, Endpoint, Flight, Leg } from './ports.ts';
 
+/**
+ * When, why and where a message was lost. `fibre` is the index of the network link, or -1 at an
+ * endpoint. `where` is the position along the link, from 0 to 1000.
+ */
 export interface DeathRecord {
   readonly at: Micros;
   readonly why: LossReason;
@@ -8,20 +12,34 @@ export interface DeathRecord {
   readonly where: number;
 }
 
+/**
+ * The position of a step or message in its causal chain. Random draws are keyed by it, so they do
+ * not depend on unrelated traffic.
+ */
 export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /** Distinguishes messages with the same `cause`. It is a hash derived from the message that triggered them. */
+  /**
+   * A hash that distinguishes steps with the same `cause`. It is derived from the message that
+   * triggered the step.
+   */
   readonly index: number;
 }
 
+/** The retransmission state of a message that has been lost at least once. */
 export interface Resent {
-  /** The number of lost transmissions, and the send times of the first (`since`) and last (`lastLeft`). */
+  /**
+   * The number of transmissions that were lost. `since` is the send time of the first lost
+   * transmission, and `lastLeft` is that of the latest.
+   */
   readonly losses: number;
   readonly since: Micros;
   readonly lastLeft: Micros;
-  /** Number of retransmission timeouts so far. `runsOutAt` is when the next one fires. */
+  /**
+   * The number of retransmission timeouts so far. `runsOutAt` is the time at which the next timeout
+   * expires.
+   */
   readonly timeouts: number;
   readonly runsOutAt: Micros;
   /** Salt that gives the retransmitted packet a different random delay and loss from the original. */
@@ -34,8 +52,11 @@ export interface RouteResolver {
 
 const EMPTY_ROUTE: RouteResolver = { routeOf: () => [] };
 
-/** Message class codes. They must never change: random draws and the trace hash use them. */
-function numberOf(messageClass: MessageClass): number {
+/**
+ * Returns the numeric code of a message class. The codes must never change, because random draws
+ * and the trace hash depend on them.
+ */
+function messageClassCode(messageClass: MessageClass): number {
   switch (messageClass) {
     case 'request':
       return 0;
@@ -52,17 +73,26 @@ function numberOf(messageClass: MessageClass): number {
   }
 }
 
-/** The hop of a message that is on a link between two sites at time `at`. */
+/**
+ * Returns the hop between two sites that the message is on at time `at`, or undefined if it is not
+ * between sites at that time.
+ */
 export const linkUnder = ({ route }: Flight, at: Micros): Leg | undefined =>
   route.find(({ enter, exit, fibre }) => enter <= at && at < exit && fibre >= 0);
 
-/** Describes a drop on hop `leg` at time `at`. The result's `where` is in thousandths of the link's length. */
+/**
+ * Returns the record of a message's loss on hop `leg` at time `at`. The record's `where` is in
+ * thousandths of the link's length.
+ */
 export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord {
   const done = Math.floor((1000 * (at - leg.enter)) / (leg.exit - leg.enter));
   return { at, why, fibre: leg.fibre, where: leg.forward ? done : 1000 - done };
 }
 
-/** A message in transit. One object is reused from send to delivery, to keep allocations down. */
+/**
+ * The kernel's record of a message on the network. One object is used from send to delivery, to
+ * keep allocations down.
+ */
 export class Transit implements Flight {
   readonly service: number;
   readonly from: Endpoint;
@@ -76,17 +106,24 @@ export class Transit implements Flight {
   /** Distinguishes messages of one causal chain with the same sender, receiver and class. */
   readonly index: number;
   readonly payload: object;
-  /** The message is sent only once the sender's journal is synced up to this absolute position. */
+  /**
+   * The number of records that the sender's journal must have on disk, counted from the start of
+   * the run, before this message is sent.
+   */
   readonly after: number;
-  /** Assigned in send order; -1 until the message is sent. */
+  /** The message's id, which is assigned in send order. It is -1 until the message is sent. */
   id = -1;
   /** When the message was sent. For a retransmission, this is the retransmission time, which may be in the future. */
   sentAt: Micros = 0;
   fromSite = -1;
   toSite = -1;
-  /** Time on the client's access link at the start and at the end of the route; 0 if that end is not a client. */
+  /**
+   * The time spent on the link between a client and its site, at the start of the route
+   * (`accessBefore`) and at its end (`accessAfter`). Each is 0 if that end is not a client.
+   */
   accessBefore: Micros = 0;
   accessAfter: Micros = 0;
+  /** The message's route, or an object that computes the route when it is first needed. */
   course: readonly Leg[] | RouteResolver = EMPTY_ROUTE;
   /** The time at which the message will arrive if it is not dropped. */
   dueAt: Micros = 0;
@@ -101,11 +138,18 @@ export class Transit implements Flight {
   queuedAt: Micros = -1;
   /** Number of queued events that refer to this message. */
   queued = 0;
-  /** A message that was rescheduled back to its first time has two events then, and only the first may count. */
+  /**
+   * The number of this message's delivery events that have fired at its due time. A message that
+   * was rescheduled and then moved back to its original time has two such events, and only the
+   * first may deliver it.
+   */
   arrivalEvents = 0;
   /** Retransmission state; null unless the message was lost and is still undelivered. */
   resent: Resent | null = null;
-  /** True if the message has arrived but is waiting for an earlier one (in-order delivery). */
+  /**
+   * True if the message has arrived but must wait for an earlier message, because delivery is in
+   * order.
+   */
   waits = false;
   /** True if the sender crashed after sending this message, so it will not be retransmitted if lost. */
   abandoned = false;
@@ -128,7 +172,7 @@ export class Transit implements Flight {
     this.from = from;
     this.to = to;
     this.messageClass = messageClass;
-    this.classIndex = numberOf(messageClass);
+    this.classIndex = messageClassCode(messageClass);
     this.kind = kind;
     this.serves = serves;
     this.carries = carries;
@@ -159,6 +203,7 @@ export class Transit implements Flight {
     return this.doom === null ? this.dueAt : this.doom.at;
   }
 
+  /** Returns a new, unsent message with the same content and the given `index`. */
   twin(index: number): Transit {
     const { service, from, to, messageClass, kind, serves, carries, reason, payload, after } = this;
     return new Transit(

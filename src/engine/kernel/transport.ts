@@ -1,4 +1,11 @@
-/** Delivers or drops messages. Each message needs only one queued event, however long its route is. */
+/**
+ * Carries messages from sender to receiver, and delivers or drops them.
+ *
+ * When a message is sent, the network model computes its whole route, and either its arrival time
+ * or the time and place at which it will be lost. So each message needs only one queued event,
+ * however long its route is. When a link changes, the affected messages get new events, and their
+ * old events are ignored when they fire.
+ */
 import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
@@ -16,7 +23,7 @@ import { deathOn, linkUnder } from './transit.ts';
 
 const ACCESS = purpose('access');
 /** Salt that gives a duplicate different random draws from the original. */
-const DUPLICATE = 0x2d;
+const DUPLICATE_SALT = 0x2d;
 
 export class Transport implements StreamPort {
   readonly network: Network;
@@ -29,7 +36,9 @@ export class Transport implements StreamPort {
   private readonly replicaSites: readonly number[];
   /** Current site of each client; initially the site of its access link. */
   private readonly clientSites: number[];
-  /** TCP-like retransmission. Null means messages are datagrams and losses are final. */
+  /**
+   * The layer that retransmits lost messages as TCP does. If it is null, a lost message stays lost.
+   */
   private readonly streams: Streams | null;
 
   constructor(
@@ -79,12 +88,13 @@ export class Transport implements StreamPort {
     core.sent(transit);
   }
 
+  /** Returns true if the network randomly duplicates this message. */
   doubles(transit: Transit): boolean {
     return this.network.duplicates(transit, this.core.draws);
   }
 
   duplicate(transit: Transit): Transit {
-    return transit.twin(mixHash(transit.index, DUPLICATE));
+    return transit.twin(mixHash(transit.index, DUPLICATE_SALT));
   }
 
   /**
@@ -118,7 +128,10 @@ export class Transport implements StreamPort {
     this.streams?.close(transit);
   }
 
-  /** Tells observers that `packet`, one attempt to send `message`, was lost. `message` will be retransmitted. */
+  /**
+   * Records the loss of `packet`, which was one transmission of `message`, and notifies the
+   * observers. `message` itself will be retransmitted.
+   */
   lose(packet: Transit, message: Transit): void {
     packet.id = this.sent++;
     this.recordLoss(packet, { ...packet.doom!, why: 'resent' });
@@ -126,8 +139,9 @@ export class Transport implements StreamPort {
   }
 
   /**
-   * On a crash, drops the replica's pending retransmissions and the out-of-order messages buffered for it. If it
-   * `losesMessages`, those that it has sent go too.
+   * Handles the crash of a replica by dropping its pending retransmissions and the out-of-order
+   * messages that were buffered for it. If `losesMessages` is true, the messages that the replica
+   * has sent and that are still in flight are dropped too.
    */
   forget(slot: Slot, losesMessages: boolean): void {
     const { now } = this.core;
@@ -136,8 +150,8 @@ export class Transport implements StreamPort {
       if (transit?.status !== 'flying') return [];
       // A message that the crashed replica already sent can still arrive, but is not resent if lost (`abandoned`).
       if (transit.from === slot) transit.abandoned = true;
-      const isDue = transit.from === slot && (losesMessages || transit.sentAt > now);
-      return isDue || (transit.to === slot && transit.waits) ? [place] : [];
+      const isLostOutgoing = transit.from === slot && (losesMessages || transit.sentAt > now);
+      return isLostOutgoing || (transit.to === slot && transit.waits) ? [place] : [];
     });
     for (const place of gone) {
       const transit = places[place]!;
@@ -218,7 +232,10 @@ export class Transport implements StreamPort {
     return end < 0 ? this.clientSites[-1 - end]! : this.replicaSites[end]!;
   }
 
-  /** Latency of a client's access link, at least 1 microsecond. */
+  /**
+   * Samples the latency of the link between a client and its site. The result is at least 1
+   * microsecond.
+   */
   private accessLatency(end: Endpoint, { from, to, cause, index }: Transit): Micros {
     const client = -1 - end;
     const drawn = this.core.draws.uniform(ACCESS, client, from, to, 0, cause, index);

@@ -26,7 +26,10 @@ export interface ReplicaBlocks {
   readonly chain: readonly LedgerBlock[];
   /** Blocks that the replica knows but that are not on its chain. */
   readonly others: readonly LedgerBlock[];
-  /** Height of the last confirmed block. Requests in blocks up to this height have been answered. */
+  /**
+   * The height of the last confirmed block. The requests in blocks up to this height have been
+   * answered.
+   */
   readonly confirmed: number;
   readonly tally?: VoteTally;
   readonly isByzantine?: true;

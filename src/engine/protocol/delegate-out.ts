@@ -1,4 +1,8 @@
-/** Returns an `Out` (effect sink) that forwards every call to `out`, so that callers can override a few. */
+/**
+ * Returns an `Out` (the object through which a protocol sends messages and sets timers) that
+ * forwards every call to `out`. Callers spread the result into a new object and override a few
+ * methods.
+ */
 import type { Out, ProtocolTypes } from '../model.ts';
 
 export const delegateOut = <T extends ProtocolTypes>(out: Out<T>): Out<T> => ({

@@ -6,7 +6,8 @@ import { RAFT_MODES } from './raft/modes.ts';
 import type { ModePreset } from './record.ts';
 import { TENDERMINT_MODES } from './tendermint/modes.ts';
 
-// A run is compared with the first other mode, so further Raft modes come after AP.
+// Put the other Raft modes after the Dynamo modes. A run is compared by default with the first mode
+// in this order that differs from its own, and for `cp` that should be `ap`.
 const { cp, ...FURTHER_RAFT_MODES } = RAFT_MODES;
 const SWITCHABLE = { cp, ...DYNAMO_MODES, ...FURTHER_RAFT_MODES };
 

@@ -1,4 +1,11 @@
-/** A protocol whose steps are the user's handlers. */
+/**
+ * Runs a protocol that the user wrote in JavaScript. Each step calls one of the user's handlers
+ * (`onStart`, `onRequest`, `onMessage` or `onTimer`) in a sandbox.
+ *
+ * The sandbox keeps nothing between calls. The replica's whole state is stored here, as JSON text
+ * and versions, and is passed in with every call. Cloning, crashing and replaying therefore work as
+ * they do for the built-in protocols.
+ */
 import { INITIAL } from '../../model.ts';
 import type { Input, Out, Protocol, ReplicaId } from '../../model.ts';
 import { readDeclaration, replicaLogOf } from './declaration.ts';
@@ -46,7 +53,10 @@ function boot(
   };
 }
 
-/** The handler for an input, with its arguments as JSON. Null if the interface has none. */
+/**
+ * Returns the name of the user's handler for an input, followed by its arguments as JSON. Returns
+ * null if no handler should run for this input.
+ */
 function dispatch(
   state: CustomState,
   input: Input<CustomTypes>,
@@ -60,7 +70,7 @@ function dispatch(
     return ['onTimer', JSON.stringify(name)];
   }
   if (input.kind !== 'invoke') return null;
-  // A client that retries expects another answer.
+  // A client that retries expects another answer, so forget that this request has been answered.
   state.answered = state.answered.filter((id) => id !== input.request.id);
   const request = toUserRequest(input.request, state.self);
   if (request) return ['onRequest', JSON.stringify(request)];
@@ -75,9 +85,9 @@ export const customProtocol: Protocol<CustomTypes> = {
   step(state, input, config, out) {
     const { self, replicas, list, memory, disk } = state;
     const node = new NodeMethods(state, input, config, out);
-    const [handler, ...given] = dispatch(state, input, out) ?? [];
+    const [handler, ...args] = dispatch(state, input, out) ?? [];
     if (!handler) return node.commit(memory, disk);
-    const header = `[${[self, replicas.length, list.length, ...given].join()}]`;
+    const header = `[${[self, replicas.length, list.length, ...args].join()}]`;
     const event = {
       handler,
       header,

@@ -1,4 +1,8 @@
-/** What a protocol's exported `raftState(node)` says about a replica, checked. */
+/**
+ * Reads and validates the result of `raftState(node)`. A user's protocol may export that function
+ * to declare its role, term and log, so that it can be displayed and checked as a Raft
+ * implementation.
+ */
 import type { OperationId, ReplicaId, ReplicaLog } from '../../model.ts';
 import { loadedSandbox } from './load.ts';
 import { ProtocolError } from './problem.ts';
@@ -8,24 +12,36 @@ import type { CustomConfig, CustomState } from './types.ts';
 const ROLES = ['follower', 'candidate', 'leader'] as const;
 const OPTIONAL = ['log', 'commitIndex'] as const;
 
-/** Two entries are the same if these fields are. The code may keep others, which may differ between replicas. */
+/**
+ * The fields by which two log entries are compared. The user's code may store other fields in an
+ * entry, and those may differ between replicas.
+ */
 export interface DeclaredEntry {
   readonly term: number;
-  /** The first request in the entry, wherever the code put it. 0 for an entry without one. */
+  /**
+   * The id of the first client request found anywhere inside the entry, or 0 if the entry contains
+   * no request.
+   */
   readonly request: OperationId;
 }
 
+/** A replica's Raft state, as reported by the user's `raftState` function. */
 export interface DeclaredState {
   readonly role: (typeof ROLES)[number];
   readonly term: number;
   readonly votedFor: ReplicaId | null;
-  /** As in the paper, the first entry has index 1. */
+  /** The replica's log. As in the Raft paper, the first entry has index 1. */
   readonly log: readonly DeclaredEntry[];
-  /** At most the log's length. */
+  /** The index of the last committed entry, capped at the log's length. */
   readonly commitIndex: number;
-  /** The optional fields that the code left out. They count as empty. */
+  /**
+   * The optional fields that the user's code left out. They are treated as an empty log and a
+   * commit index of 0.
+   */
   readonly missing: readonly ('log' | 'commitIndex')[];
-  /** The JSON of each entry, so that unchanged ones are not read again. */
+  /**
+   * The JSON of each log entry, which is kept so that unchanged entries need not be parsed again.
+   */
   readonly texts: readonly string[];
 }
 
@@ -48,6 +64,10 @@ export const entryOf = (entry: unknown, term: number): DeclaredEntry => ({
   request: requestIn(entry),
 });
 
+/**
+ * Parses the JSON that the user's `raftState` returned. Throws a `ProtocolError` if a field is
+ * invalid.
+ */
 export function readDeclaration(
   json: string,
   { list, replicas, declared: before }: CustomState,
@@ -55,22 +75,22 @@ export function readDeclaration(
 ): DeclaredState {
   const given = JSON.parse(json) as Record<string, unknown>;
   const { role, term, votedFor, commitIndex = 0, log = [], isList } = given;
-  const wrong = (field: string, value: unknown): ProtocolError =>
+  const invalidField = (field: string, value: unknown): ProtocolError =>
     new ProtocolError({
       cause: 'bad-declaration',
       detail: `${field} = ${JSON.stringify(value)}`,
       line: loadedSandbox().outline(source).lines.get(DECLARATION)!,
     });
-  const knownRole = ROLES.find((one) => one === String(role).toLowerCase());
-  if (!knownRole) throw wrong('role', role);
-  if (!isCount(term)) throw wrong('term', term);
-  if (!isCount(commitIndex)) throw wrong('commitIndex', commitIndex);
-  if (!Array.isArray(log)) throw wrong('log', log);
+  const knownRole = ROLES.find((candidate) => candidate === String(role).toLowerCase());
+  if (!knownRole) throw invalidField('role', role);
+  if (!isCount(term)) throw invalidField('term', term);
+  if (!isCount(commitIndex)) throw invalidField('commitIndex', commitIndex);
+  if (!Array.isArray(log)) throw invalidField('log', log);
   const texts = isList ? list.slice() : log.map((entry) => JSON.stringify(entry));
   const entries = texts.map((text, at): DeclaredEntry => {
     if (text === before?.texts[at]) return before.log[at]!;
     const entry = JSON.parse(text) as { term?: unknown } | null;
-    if (!isCount(entry?.term)) throw wrong(`log[${at}].term`, entry?.term);
+    if (!isCount(entry?.term)) throw invalidField(`log[${at}].term`, entry?.term);
     return entryOf(entry, entry.term);
   });
   return {
@@ -86,7 +106,10 @@ export function readDeclaration(
 
 const logs = new WeakMap<DeclaredState, ReplicaLog>();
 
-/** The log as the built-in Raft has it, with an entry of no term at index 0. */
+/**
+ * Converts a declared log to the form that the built-in Raft uses, which has a placeholder entry of
+ * term 0 at index 0.
+ */
 export function replicaLogOf(declared: DeclaredState): ReplicaLog {
   if (!logs.has(declared)) {
     const own = declared.log.map(({ term, request: id }) => ({

@@ -1,6 +1,13 @@
 /**
- * A handler is a pure function of its input and of the results of its calls. A search meets the same events again and
- * again, and repeats their calls without the interpreter.
+ * Caches the results of running a user's protocol handlers, so that a search for bugs, which meets
+ * the same events many times, can skip the slow interpreter.
+ *
+ * A handler is a pure function of its input and of the results of its calls to the `node` API. For
+ * each input, the cache therefore stores a tree. Each node of the tree is a call, each edge is a
+ * result that the call has returned, and each leaf is the handler's outcome. A replay performs the
+ * calls for real and follows their results down the tree. If it meets a new result, the interpreter
+ * runs the handler instead. The calls that were already performed must not take effect a second
+ * time, which `EventCalls` ensures.
  */
 import type { EventOutcome, SandboxEvent } from './types.ts';
 
@@ -11,7 +18,11 @@ interface PerformedCall {
   readonly error?: unknown;
 }
 
-/** The calls of one event. A handler that is run again makes the same ones, and each takes effect only once. */
+/**
+ * Records the calls to the `node` API that a handler makes for one event. If the handler is run
+ * again, it makes the same calls and gets the recorded results, so each call takes effect only
+ * once.
+ */
 export class EventCalls {
   readonly performed: PerformedCall[] = [];
   private readonly event: SandboxEvent;
@@ -40,41 +51,55 @@ export class EventCalls {
   }
 }
 
-/** A handler's next call, and what follows for each result that the call has had. */
+/**
+ * A node of the cache's tree: the handler's next call, and what the handler does after each result
+ * that the call has returned.
+ */
 interface Branch {
   readonly method: string;
   readonly json: string;
-  /** Most calls only ever have one result, and a Map for each would be most of the cache's memory. */
+  /**
+   * The first result that the call returned. It is stored apart from `others`, because most calls
+   * only ever have one result, and a Map for each call would take most of the cache's memory.
+   */
   readonly result: string | undefined;
   readonly next: Continuation;
   others?: Map<string | undefined, Continuation>;
 }
 type Continuation = Branch | EventOutcome;
 
-/** The cache is emptied when it holds this many characters. */
+/** The cache is emptied when it holds more than this many characters. */
 const SIZE_MAX = 48_000_000;
-/** What an object costs, in characters. */
+/** The estimated memory overhead of one cached object, counted in characters. */
 const OVERHEAD = 64;
 
-const after = (branch: Branch, result: string | undefined): Continuation | undefined =>
+const continuationAfter = (branch: Branch, result: string | undefined): Continuation | undefined =>
   result === branch.result ? branch.next : branch.others?.get(result);
 
-/** For one source. */
+/** The cached handler results for one protocol's source code. */
 export class EventCache {
-  /** The events so far, and those of them that the interpreter ran. */
+  /**
+   * The number of events looked up so far. `misses` is the number of events that the interpreter
+   * had to run.
+   */
   events = 0;
   misses = 0;
   private readonly byInput = new Map<string, Continuation>();
   private size = 0;
 
-  /** Performs the calls that the handler is known to make. Undefined if the interpreter must go on from there. */
+  /**
+   * Performs the calls that the handler is known to make for `input`, and returns the cached
+   * outcome. Returns undefined on a cache miss, in which case the caller must run the handler in
+   * the interpreter.
+   */
   replay(input: string, calls: EventCalls): EventOutcome | undefined {
     this.events++;
     let next = this.byInput.get(input);
     try {
-      while (next && 'method' in next) next = after(next, calls.perform(next.method, next.json));
+      while (next && 'method' in next) next = continuationAfter(next, calls.perform(next.method, next.json));
     } catch {
-      // The interpreter meets the same error, and knows its line.
+      // Treat a failed call as a cache miss. The interpreter will get the same error, and can
+      // report its line number.
       return undefined;
     }
     return next;
@@ -96,7 +121,7 @@ export class EventCache {
     if (!known) this.byInput.set(input, chainFrom(0));
     for (let at = 0; known && 'method' in known; at++) {
       const { result } = performed[at]!;
-      const next = after(known, result);
+      const next = continuationAfter(known, result);
       if (!next) (known.others ??= new Map()).set(result, chainFrom(at + 1));
       known = next;
     }

@@ -1,22 +1,37 @@
-/** Limits on a user's protocol. Sizes are in characters, of JSON where they concern data. */
+/**
+ * The limits on a protocol that the user wrote. Sizes are in characters, and data is measured by
+ * the length of its JSON.
+ */
 export const PROTOCOL_LIMITS = {
   source: 30_000,
-  /** Loop iterations and function calls in one event, and in all events of one replica within `stepWindow`. */
+  /**
+   * The maximum number of loop iterations and function calls. It applies to each event, and also to
+   * the total of one replica's events within `stepWindow`.
+   */
   steps: 2_000_000,
-  /** In simulated µs. Short, because every replica may use up its steps before the first one is stopped. */
+  /**
+   * The length of the window over which `steps` is counted, in simulated µs. It is short because
+   * every replica may use up its steps before the first replica is stopped.
+   */
   stepWindow: 100_000,
   memoryMegabytes: 32,
-  /** Each of `node.state` and `node.disk`. */
+  /** The maximum size of `node.state`, and separately of `node.disk`. */
   state: 64_000,
-  /** One message, or the arguments of any other call of `node`. */
+  /** The maximum size of one message, or of the arguments of any other call to the `node` API. */
   message: 128_000,
   list: 8_000_000,
-  /** Messages sent and timers set by one replica in one simulated second, and the size of those messages. */
+  /**
+   * The maximum number of messages sent and timers set by one replica in one simulated second.
+   * `sentPerSecond` limits the total size of those messages.
+   */
   effectsPerSecond: 5000,
   sentPerSecond: 2_000_000,
   pendingTimers: 2000,
   timerName: 100,
-  /** `node.log` keeps this many of the latest lines, each cut to `logLine`. */
+  /**
+   * The number of lines that `node.log` keeps. Older lines are dropped, and each line is truncated
+   * to `logLine` characters.
+   */
   logLines: 50,
   logLine: 300,
 } as const;

@@ -17,12 +17,16 @@ export function loadSandbox(): Promise<void> {
   return loading;
 }
 
-/** The first error that shows without running the code. It loads only the parser. */
+/**
+ * Returns the first error in a user's protocol that can be found without running it, or null if
+ * there is none. It loads only the parser, and not the interpreter.
+ */
 export async function findSourceProblem(source: string): Promise<ProtocolProblem | null> {
   const { loadParserFor, prepareSource } = await import('./sandbox/prepare.ts');
   try {
     checkSize('source', source.length, PROTOCOL_LIMITS.source);
-    // Offline, a syntax error must still be reported.
+    // Ignore a failure to load the TypeScript parser, so that syntax errors are still reported
+    // offline.
     await loadParserFor(source).catch(() => {});
     prepareSource(source);
     return null;
@@ -32,7 +36,10 @@ export async function findSourceProblem(source: string): Promise<ProtocolProblem
   }
 }
 
-/** The likely mistakes that show without running the code. Empty if the code has an error. */
+/**
+ * Returns the likely mistakes in a user's protocol that can be found without running it. Returns an
+ * empty list if the code has an error.
+ */
 export async function findSourceWarnings(source: string): Promise<readonly ProtocolWarning[]> {
   if (await findSourceProblem(source)) return [];
   return (await import('./sandbox/prepare.ts')).prepareSource(source).warnings;

@@ -1,4 +1,12 @@
-/** The methods of `node`, for the duration of one event. Every argument comes from the user's code, and is checked. */
+/**
+ * Implements the `node` API, through which a user's protocol handler sends messages, sets timers,
+ * stores data and replies to clients. A `NodeMethods` object lasts for one event.
+ *
+ * Every argument comes from the user's code, so each is validated and counted against the limits.
+ * Messages and replies are queued until `commit`, which first writes all of the event's durable
+ * changes as one journal record. A crash therefore keeps either all or none of an event's changes,
+ * and nothing is sent before they are on disk.
+ */
 import { hashIntegers, hashText32 } from '../../causality/hash.ts';
 import { SECOND } from '../../model.ts';
 import type { HeldVersion, Input, Key, Out, Reply } from '../../model.ts';
@@ -18,9 +26,12 @@ import {
 } from './values.ts';
 
 const MILLISECOND = 1000;
-/** Journal records between two snapshots. */
+/** The number of journal records after which a snapshot is written. */
 const SNAPSHOT_AFTER = 256;
-/** How many answered requests are remembered, to notice a second answer. */
+/**
+ * How many answered requests are remembered, in order to warn the user if a request is answered
+ * twice.
+ */
 const ANSWERS_KEPT = 32;
 
 function indexFrom(
@@ -56,7 +67,10 @@ export class NodeMethods {
   private readonly stored = new Map<Key, HeldVersion>();
   private readonly created: HeldVersion[] = [];
   private listChangedFrom = Infinity;
-  /** Messages and replies, which leave only after the event's journal record. */
+  /**
+   * Callbacks that send this event's messages and replies. They are called only after the event's
+   * journal record has been written.
+   */
   private readonly outgoing: (() => void)[] = [];
 
   constructor(
@@ -140,7 +154,10 @@ export class NodeMethods {
     }
   }
 
-  /** Ends the event: journals what it made durable, then sends. */
+  /**
+   * Finishes the event: writes its durable changes to the journal, and then sends its messages and
+   * replies.
+   */
   commit(memory: string, disk: string): void {
     const { state, stored, created } = this;
     const isDurable = stored.size > 0 || disk !== state.disk || this.listChangedFrom < Infinity;
@@ -231,7 +248,8 @@ export class NodeMethods {
     const shortest = delayFrom('ms', min, 0);
     const longest = delayFrom('maxMs', max, shortest);
     this.countUsage(1, 0);
-    // The kernel forgets a fired timer whose name has a slash. The time gives each use its own random draws.
+    // Put a slash in the name, so that the kernel deletes the timer once it has fired. Adding the
+    // time gives each use of the timer its own random draws.
     if (!timers.has(name)) timers.set(name, `${name}/${this.steady}`);
     const limit = PROTOCOL_LIMITS.pendingTimers;
     if (timers.size > limit)

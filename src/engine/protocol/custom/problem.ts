@@ -1,6 +1,10 @@
 import type { Input, ReplicaId } from '../../model.ts';
 import type { CustomTypes } from './types.ts';
 
+/**
+ * The kind of value that a method of the `node` API expected when the user's code passed an invalid
+ * argument.
+ */
 export type Expected =
   | 'replica'
   | 'index'
@@ -14,15 +18,18 @@ export type Expected =
   | 'request'
   | 'version';
 
-/** A likely mistake that does not stop the run. */
+/** A likely mistake in a user's protocol that does not stop the run. */
 export interface ProtocolWarning {
   readonly kind: 'reset' | 'no-sender' | 'own-version' | 'second-reply';
-  /** The name of a constant or a handler. */
+  /** The name of the constant or handler that the warning is about. It may be empty. */
   readonly detail: string;
   readonly line?: number;
 }
 
-/** Why a user's protocol stopped the run. The sentences are in i18n/. */
+/**
+ * The reason why a user's protocol stopped the run. The page turns it into a sentence in the user's
+ * language.
+ */
 export interface ProtocolProblem {
   readonly cause:
     | 'syntax'
@@ -44,33 +51,54 @@ export interface ProtocolProblem {
     | 'message-storm'
     | 'too-many-timers'
     | 'too-large';
-  /** A name, a piece of code or the interpreter's message. It may be the user's text. */
+  /**
+   * Details of the problem: a name, a piece of code or the interpreter's message. It may contain
+   * text that the user wrote.
+   */
   readonly detail: string;
-  /** Counted from 1. The handler's first line if no single line is at fault. */
+  /**
+   * The source line of the problem, counted from 1. If no single line is at fault, this is the
+   * handler's first line.
+   */
   readonly line?: number;
   readonly limit?: number;
-  /** For a bad argument: the method of `node`, and what it takes there, up to `limit`. */
+  /**
+   * For a bad argument, the method of the `node` API that was called. `expected` is the kind of
+   * value that the method requires, and `limit` is its maximum.
+   */
   readonly method?: string;
   readonly expected?: Expected;
-  /** For a value that is not JSON: where it is, such as `node.state.votes[0]`. It is the user's text. */
+  /**
+   * For a value that cannot be stored as JSON, the path to that value, such as
+   * `node.state.votes[0]`. It contains text that the user wrote.
+   */
   readonly field?: string;
-  /** The host whose replica ran the code. Absent if the code failed at the start. */
+  /**
+   * The host whose replica ran the code. It is absent if the code failed while the replica was
+   * starting.
+   */
   readonly host?: string;
 }
 
 const DETAIL_MAX = 200;
 const printable = (text: string): string => text.slice(0, DETAIL_MAX).replaceAll(/\p{Cc}/gu, ' ');
 
-/** The event that a replica was handling. No observer hears of this step, because it never ended. */
+/**
+ * The event that a replica was handling when the user's code failed. Observers are not notified of
+ * this step, because it never completed.
+ */
 export interface FailedStep {
   readonly replica: ReplicaId;
   readonly input: Input<CustomTypes>;
 }
 
-/** Thrown by `createSimulation` and `runUntil`. The simulation cannot be used afterwards. */
+/**
+ * The error that `createSimulation` and `runUntil` throw when a user's protocol fails. The
+ * simulation cannot be used afterwards.
+ */
 export class ProtocolError extends Error {
   readonly problem: ProtocolProblem;
-  /** Absent if the error did not come from a handler. */
+  /** The step that failed, or undefined if the error did not come from a handler. */
   readonly step: FailedStep | undefined;
 
   constructor(problem: ProtocolProblem, step?: FailedStep) {

@@ -14,7 +14,10 @@ export const sourceSchema = v.pipe(v.string(), v.maxLength(PROTOCOL_LIMITS.sourc
 const schema = v.strictObject({ source: sourceSchema });
 type Settings = v.InferOutput<typeof schema>;
 
-/** The time that a user's protocol is given to converge, since its timers are unknown. */
+/**
+ * The time that a user's protocol is given to converge. It is a fixed guess, because the protocol's
+ * timers are unknown.
+ */
 const SETTLING_TIME = 3 * SECOND;
 const ROWS_SHOWN = 12;
 const CHARACTERS_SHOWN = 2000;
@@ -22,7 +25,7 @@ const CHARACTERS_SHOWN = 2000;
 export interface CustomInspection extends ReplicaInspection {
   readonly protocol: 'custom';
   readonly id: number;
-  /** JSON, cut short with an ellipsis if it is long. */
+  /** The JSON of `node.state`, truncated with an ellipsis if it is long. */
   readonly state: string;
   readonly disk: string;
   readonly listLength: number;
@@ -30,7 +33,10 @@ export interface CustomInspection extends ReplicaInspection {
   readonly keyCount: number;
   readonly versions: readonly { readonly key: Key; readonly json: string }[];
   readonly timers: string;
-  /** The vote in its current term, if the code exports `raftState`. */
+  /**
+   * The replica that this replica voted for in its current term. It is present only if the user's
+   * code exports `raftState`.
+   */
   readonly votedFor?: number | null;
   readonly printed: readonly PrintedLine[];
   readonly warnings: readonly ProtocolWarning[];
@@ -64,6 +70,10 @@ function configOf(setup: ProtocolSetup): CustomConfig {
   return { source: (settings as Settings).source, hosts, initial, kindOf, seed };
 }
 
+/**
+ * Describes user-written protocols to the rest of the engine: their settings, and how to build and
+ * inspect their replicas.
+ */
 export const custom = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
@@ -81,7 +91,9 @@ export const custom = {
   inside: (state) => inspect(state as CustomState),
   owners: allReplicas,
   deciders: allReplicas,
-  // Nothing is known to stop a replica from answering. `isUserCode` keeps the page from promising that it will.
+  // The engine cannot know when the user's code will refuse a request, so report every replica as
+  // able to answer. The mode's `isUserCode` flag stops the page from presenting this as a
+  // guarantee.
   abilities: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
   heartbeat: () => SECOND,
   settles: () => SETTLING_TIME,

@@ -1,7 +1,11 @@
 import { ignored } from '../search-view.ts';
 import type { SearchView } from '../search-view.ts';
 
-/** The user's own state and messages are JSON text, all of which counts. The rest is our bookkeeping. */
+/**
+ * Defines which parts of a replica's state the search for bugs compares, to recognize a state that
+ * it has already explored. The user's own state and messages are JSON text, and are compared in
+ * full. The engine's bookkeeping fields are ignored.
+ */
 export const customView: SearchView = {
   fields: {
     ...ignored('printed', 'warnings', 'answered', 'declared', 'usage', 'work'),
@@ -10,5 +14,9 @@ export const customView: SearchView = {
   },
 };
 
-/** `node.random` depends on the clock too. A mention in a comment counts, which costs only speed. */
+/**
+ * Returns true if the source may depend on the clock, through `node.now` or `node.random`. A
+ * mention of either word in a comment also matches, but a false positive only makes the search
+ * slower.
+ */
 export const readsClock = (source: string): boolean => /\b(now|random)\b/.test(source);

@@ -23,54 +23,74 @@ export interface CustomConfig {
 export interface CustomMessage {
   readonly kind: 'custom';
   readonly json: string;
-  /** A hash of `json`, since the trace hash covers only a message's numbers. */
+  /**
+   * A hash of `json`. It is needed because the trace hash covers only the numeric fields of a
+   * message.
+   */
   readonly hash: number;
   readonly messageClass: MessageClass;
   readonly serves: OperationId;
   readonly carries: readonly VersionId[];
 }
 
-/** All that one event made durable, so that a crash keeps all of it or none. A snapshot has everything. */
+/**
+ * A journal record with all the durable changes of one event, so that a crash keeps either all or
+ * none of them. A snapshot record holds the replica's whole durable state instead.
+ */
 export interface CustomRecord {
   readonly kind: 'event' | 'snapshot';
   readonly versions: readonly HeldVersion[];
   readonly disk: string;
-  /** `entries` replace the list from this index on. */
+  /** The index in `node.list` from which `entries` replace the list's contents. */
   readonly listFrom: number;
   readonly entries: readonly string[];
 }
 
 export interface PrintedLine {
-  /** The replica's clock, in milliseconds. */
+  /** The time on the replica's clock when the line was printed, in milliseconds. */
   readonly now: number;
   readonly text: string;
 }
 
-/** A replica's whole state. None of it stays in the sandbox, so a keyframe is a plain copy. */
+/**
+ * The whole state of a replica that runs a user's protocol. None of it is kept in the sandbox, so
+ * cloning a replica is a plain copy.
+ */
 export interface CustomState {
   readonly self: ReplicaId;
   readonly replicas: readonly ReplicaId[];
-  /** `node.state`, `node.disk` and the entries of `node.list`, as JSON. */
+  /**
+   * The JSON of `node.state`. Likewise, `disk` is the JSON of `node.disk`, and `list` has the JSON
+   * of each entry of `node.list`.
+   */
   memory: string;
   disk: string;
   readonly list: string[];
   listSize: number;
   readonly store: Map<Key, HeldVersion>;
-  /** The kernel's name for each pending timer. */
+  /** Maps the user's name for each pending timer to the name under which the kernel knows it. */
   readonly timers: Map<string, string>;
   printed: readonly PrintedLine[];
   warnings: readonly ProtocolWarning[];
-  /** The latest requests that it answered. */
+  /** The ids of the latest requests that this replica answered. */
   answered: readonly OperationId[];
-  /** Null unless the code exports `raftState`. */
+  /**
+   * The latest result of the user's `raftState` function, or null if the code does not export one.
+   */
   declared: DeclaredState | null;
   recordsSinceSnapshot: number;
   randomDraws: number;
-  /** What counts against the limits in the current simulated second. */
+  /**
+   * The number of messages and timers (`effects`) and the size of the messages (`sent`) in the
+   * current simulated second, for enforcing `PROTOCOL_LIMITS`.
+   */
   usage: { readonly second: number; effects: number; sent: number };
-  /** The steps taken in the current `stepWindow`. */
+  /**
+   * The number of loop iterations and function calls that the user's code has run in the current
+   * `PROTOCOL_LIMITS.stepWindow`.
+   */
   work: { readonly windowIndex: number; readonly steps: number };
-  /** The keys and new versions of the last event. */
+  /** The keys that the last event changed. `created` holds the versions that it created. */
   changed: readonly Key[];
   created: readonly HeldVersion[];
 }
@@ -85,31 +105,48 @@ export interface CustomTypes extends ProtocolTypes {
 export const HANDLERS = ['onStart', 'onRequest', 'onMessage', 'onTimer'] as const;
 export type Handler = (typeof HANDLERS)[number];
 
-/** The exported function by which a protocol says how to read it as a Raft. */
+/**
+ * The name of the function that a user's protocol can export to report its role, term and log, as a
+ * Raft replica would.
+ */
 export const DECLARATION = 'raftState';
 
 export interface SandboxEvent {
   readonly handler: Handler;
-  /** JSON: the replica's id, the number of replicas, the list's length, then the handler's arguments. */
+  /**
+   * A JSON array of the replica's id, the number of replicas, the length of `node.list`, and then
+   * the handler's arguments.
+   */
   readonly header: string;
   readonly memory: string;
   readonly disk: string;
-  /** Performs a method of `node`. Arguments and result are JSON. */
+  /** Performs a method of the `node` API. The arguments and the result are JSON. */
   call(method: string, json: string): string | undefined;
-  /** Receives the work that the handler did. Throws if the replica has done too much. */
+  /**
+   * Reports how many steps (loop iterations and calls) the handler ran. Throws if the replica has
+   * exceeded its limit.
+   */
   countSteps(steps: number): void;
 }
 
-/** What a handler leaves behind, as JSON. */
+/**
+ * The result of running a handler: the new `node.state` (`memory`) and `node.disk` as JSON, and the
+ * number of steps that it ran.
+ */
 export interface EventOutcome {
   readonly memory: string;
   readonly disk: string;
-  /** The result of `raftState`. Empty if there is none, or if the event changed nothing that it reads. */
+  /**
+   * The JSON that `raftState` returned. It is empty if the code has no such function, or if the
+   * event changed nothing that the function reads.
+   */
   readonly declaration: string;
   readonly steps: number;
 }
 
-/** A call of a method of `node`, with the source's lines on the stack, innermost first. */
+/**
+ * A call to the `node` API. `lines` holds the source lines that were on the stack, innermost first.
+ */
 export interface TracedCall {
   readonly method: string;
   readonly json: string;
@@ -118,19 +155,31 @@ export interface TracedCall {
 
 export interface SandboxOptions {
   readonly cache?: EventCache;
-  /** Hears each call as it is made. This is slow, and bypasses the cache. */
+  /**
+   * A callback for each call to the `node` API. Setting it makes handlers slow, and bypasses the
+   * cache.
+   */
   readonly onCall?: (call: TracedCall) => void;
 }
 
 export interface Sandbox {
   hasParserFor(source: string): boolean;
-  /** Await it before running a source that may have TypeScript annotations. */
+  /**
+   * Loads the TypeScript parser if `source` needs it. Await this before running a source that may
+   * have type annotations.
+   */
   loadParserFor(source: string): Promise<void>;
-  /** Runs one handler. Throws a `ProtocolError`. */
+  /** Runs one handler. Throws a `ProtocolError` if the user's code fails. */
   run(source: string, event: SandboxEvent): EventOutcome;
-  /** Applies the options to the events that `body` runs. They change no result. */
+  /**
+   * Calls `body`, and applies `options` to the events that it runs. The options never change an
+   * event's result.
+   */
   using<Result>(options: SandboxOptions, body: () => Result): Result;
-  /** The line of each top-level declaration, and whether `raftState` is exported. Throws a `ProtocolError`. */
+  /**
+   * Returns the line of each top-level declaration, whether `raftState` is exported, and any
+   * warnings. Throws a `ProtocolError` if the source is invalid.
+   */
   outline(source: string): {
     readonly lines: ReadonlyMap<string, number>;
     readonly declares: boolean;

@@ -1,7 +1,12 @@
 /**
- * Requests and versions as the user's code sees them. Their `tag` holds the ids that the checkers need, with a
- * checksum, so that a made-up object is refused at its line. The code can alter amounts, so the tag also holds the
- * right ones, for the checker to compare.
+ * Converts requests and versions between the engine's form and the plain objects that a user's
+ * protocol code sees.
+ *
+ * The user's code may copy these objects, put them in messages and pass them back. So that the
+ * checkers can still identify them, each object has a `tag` string with the necessary ids. The tag
+ * ends in a checksum, so an object that the code made up is rejected at the line that uses it. The
+ * code can also alter amounts, so the tag holds the correct amounts too, for the checker to
+ * compare.
  */
 import { hashText32 } from '../../causality/hash.ts';
 import type { KindOf } from '../../datatypes/record.ts';
@@ -28,20 +33,29 @@ const isAmount = (value: unknown): value is number | null =>
 const amountFrom = (field = ''): number | null => (field === '' ? null : Number(field));
 const derivedOf = ({ data, derived = data }: Value): number | null => derived;
 
-/** The tag is `KIND_AMOUNT_CHECKSUM`, as the client asked. */
+/**
+ * Builds a request's tag, which has the form `KIND_AMOUNT_CHECKSUM` and records the kind and amount
+ * that the client asked for.
+ */
 function requestTag({ id, key, kind, replica, amount, value }: Omit<UserRequest, 'tag'>): string {
   const body = [kind, amount ?? value].join('_');
   return `${body}_${checksum(JSON.stringify([id, key, replica, body]))}`;
 }
 
-/** The request without the code's changes to its kind and amount. */
+/**
+ * Returns the request as the client sent it, undoing any change that the user's code made to its
+ * kind or amount.
+ */
 function originalOf({ id, client, replica, key, tag }: UserRequest): UserRequest {
   const [kind, field] = tag.split('_') as [UserRequest['kind'], string?];
   const value = amountFrom(field);
   return { id, client, replica, key, tag, kind, value, ...(value !== null && { amount: value }) };
 }
 
-/** Null for an operation that the interface does not offer. */
+/**
+ * Converts a client request to the object that the user's `onRequest` handler receives. Returns
+ * null for an operation that users' protocols do not support.
+ */
 export function toUserRequest({ id, client, op }: Request, replica: ReplicaId): UserRequest | null {
   const kind = op.f === 'update' ? op.change.kind : op.f;
   if (kind === 'cas' || kind === 'act') return null;
@@ -74,7 +88,10 @@ export const initialVersion = (key: Key, data: number | null): HeldVersion => ({
   stamp: [0, INITIAL],
 });
 
-/** `ID:DERIVED`, then `:APPLIED_ONCE` if there is one. */
+/**
+ * Encodes a value for use in a tag, as `ID:DERIVED`, followed by `:APPLIED_ONCE` if the value has
+ * that field.
+ */
 function valueField(value: Value): string {
   const { id, appliedOnce } = value;
   return [
@@ -95,7 +112,11 @@ function parseValue(field: string, data: number | null): Value {
   };
 }
 
-/** The tag is `vOWN_BASE_VALUE_KEY_CHECKSUM`: the version, the one that it replaced with its value, and its key's hash. */
+/**
+ * Returns the JSON of a version as the user's code sees it. Its tag has the form
+ * `vOWN_BASE_VALUE_KEY_CHECKSUM`. OWN identifies this version, BASE identifies the version that it
+ * replaced, VALUE is the replaced version's value, and KEY is a hash of the key.
+ */
 export function versionJson({ key, value, stamp, seen }: HeldVersion): string {
   const fields = [valueField(value), seen && valueField(seen), seen?.data, checksum(key)];
   const body = `v${fields.join('_')}`;
@@ -120,7 +141,10 @@ export function parseVersion(given: unknown): HeldVersion {
   return { key, value: parsed, stamp: [time, parsed.id], seen };
 }
 
-/** The written versions in a message, wherever the code put them. */
+/**
+ * Returns the ids of all versions that appear anywhere in a message's JSON, except the initial
+ * version.
+ */
 export function versionsIn(json: string): VersionId[] {
   const ids = new Set<VersionId>();
   for (const [, tag] of json.matchAll(/"tag":"(v[^"]*)"/g))
@@ -129,11 +153,18 @@ export function versionsIn(json: string): VersionId[] {
   return [...ids];
 }
 
-/** A total order. The value decides last, because a retried request may have been applied to two versions. */
+/**
+ * Returns true if version `a` is newer than `b`. Versions are ordered by timestamp, then by id, and
+ * finally by value. The value is needed because a retried request may have been applied to two
+ * different versions.
+ */
 export const isNewer = (a: HeldVersion, b: HeldVersion): boolean =>
   (a.stamp[0] - b.stamp[0] || a.stamp[1] - b.stamp[1] || a.value.data! - b.value.data!) > 0;
 
-/** Returns `base` itself for a read or a declined payment. The result is the same on every replica. */
+/**
+ * Returns the version that results from applying a request to `base`. For a read or a declined
+ * payment, this is `base` itself. Given the same arguments, every replica gets the same result.
+ */
 export function applyRequest(
   request: UserRequest,
   base: HeldVersion,
@@ -156,13 +187,16 @@ export function applyRequest(
     id,
     data: content.data,
     ...(derived !== content.data && { derived }),
-    // The id stays the same, so the linearizability checker would miss the double charge.
+    // If this request was applied to its own result, record the amount after the first application.
+    // The version's id stays the same, so the linearizability checker would otherwise miss the
+    // double charge.
     ...(base.value.id === id && { appliedOnce: base.value.appliedOnce ?? before }),
   };
   const stamp = [Math.max(time, base.stamp[0] + 1), id] as const;
   return { key, value, stamp, seen: base.value };
 }
 
+/** Builds the client's reply to a request, given the version that the user's code answered with. */
 export function replyTo({ id, key, kind, replica }: UserRequest, version: HeldVersion): Reply {
   const { value, seen } = version;
   if (version.key !== key) throw badArgument('version.key', version.key, 'sameKey');

@@ -1,6 +1,7 @@
 /**
- * Anti-entropy (Dynamo §4.7): a replica periodically compares Merkle trees with each peer in turn, over the keys
- * both own, and they exchange the differences. Messages are self-contained, so a loss costs only one round.
+ * Implements anti-entropy (Dynamo §4.7). A replica periodically compares Merkle trees with each
+ * peer in turn, over the keys that both own, and the two exchange the versions that differ. No
+ * state is kept between messages, so a lost message only wastes that round.
  */
 import {
   BRANCHES,
@@ -90,6 +91,7 @@ export function onMerkleVersions(
   step.out.send(from, { kind: 'merkle-versions', leaves, versions: newer, answer: false });
 }
 
+/** Builds the Merkle tree of the keys that both this replica and `peer` own. */
 function treeWith(step: DynamoStep, peer: ReplicaId): MerkleTree {
   return merkleTree(
     sharedWith(step, peer).map((version) => ({

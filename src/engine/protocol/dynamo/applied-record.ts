@@ -1,6 +1,6 @@
 /**
- * Builds the journal record that says a replica applied a version. Records are cached, so replicas that apply the same
- * version share one object. This cuts memory use by a sixth.
+ * Builds the journal record for a version that a replica has applied. Records are cached, so
+ * replicas that apply the same version share one object. This cuts memory use by a sixth.
  */
 import { clientOf } from '../../model.ts';
 import type { DynamoRecord, DynamoVersion } from './types.ts';

@@ -1,6 +1,7 @@
 /**
- * The invariants of a Dynamo replica, which run/assertions.ts switches on. Each is checked just before the change that
- * could break it. A restart replays the journal without these checks, since it may lose what was not synced.
+ * Checks of a Dynamo replica's invariants, which run/assertions.ts switches on in tests. Each
+ * invariant is checked just before the change that could break it. The checks do not run while a
+ * restart replays the journal, because a crash may legitimately lose changes that were not synced.
  */
 import { compareStamps, compareVersions } from '../../causality/stamp.ts';
 import type { Stamp } from '../../causality/stamp.ts';
@@ -34,7 +35,8 @@ export function createDynamoAssertions(fail: FailAssertion) {
     },
 
     stamped(step: DynamoStep, read: DynamoVersion | null, stamp: Stamp): void {
-      // These settings take the clock as it is, so that skew can lose a write.
+      // Skip the check under the settings that use the clock's time unadjusted. They are meant to
+      // let clock skew lose a write.
       if (!read || step.config.rawTimestamps || step.config.timestampSource === 'client') return;
       if (compareStamps(stamp, read.stamp) > 0) return;
       broken(step, 'a-write-is-newer-than-its-read', { key: read.key, read: read.stamp, stamp });

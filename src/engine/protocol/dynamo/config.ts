@@ -1,11 +1,17 @@
-/** Dynamo's defaults. Timeouts, hint window, read repair and fanout match Cassandra; see upstream-defaults.ts. */
+/**
+ * The default Dynamo settings. The timeouts, hint window, read repair and fanout match Cassandra's.
+ * upstream-defaults.ts lists the settings that differ.
+ */
 import { SECOND } from '../../model.ts';
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
 import type { ReplicaId } from '../../model.ts';
 import type { DynamoConfig } from './types.ts';
 
-/** Longer than a round trip on either map, so that a request without a fault seldom hedges. */
+/**
+ * The delay before a hedged request, when hedging is switched on. It is longer than a round trip on
+ * both the city map and the country map, so a request is seldom hedged unless there is a fault.
+ */
 export const HEDGE_AFTER = SECOND / 10;
 
 const DEFAULTS = {
@@ -48,7 +54,10 @@ function withInjectedBug({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>):
   };
 }
 
-/** Fills in the defaults. By default there is one region, and `n` is the number of members that store data. */
+/**
+ * Returns a complete configuration, with defaults for the settings that are not given. By default
+ * there is one region, and `n` is the number of members that store data.
+ */
 export function dynamoConfig(
   members: readonly ReplicaId[],
   given: Partial<Omit<DynamoConfig, 'members'>> = {},

@@ -1,6 +1,7 @@
 /**
- * Tracks the versions that each peer has confirmed on disk, so that data types can cap unreplicated changes. Not
- * persisted: after a crash, assuming that peers have nothing is safe.
+ * Tracks which versions each peer has confirmed to be on its disk, so that a data type can limit
+ * how many of its changes are unreplicated. This knowledge is not persisted, because after a crash
+ * it is safe to assume that the peers have nothing.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { joinVersions, merges } from './crdt-versions.ts';
@@ -20,7 +21,10 @@ export function confirm(
   state.knownPeerVersions.set(key, known.with(peer, all));
 }
 
-/** The content that the other owners of `key` are known to hold, one entry per owner; null where unknown. */
+/**
+ * Returns the content that each other owner of `key` is known to hold. An entry is null if that
+ * owner has confirmed nothing.
+ */
 export const peerContentsOf = ({ state }: DynamoStep, key: Key): readonly (Content | null)[] =>
   walkOf(state.ring, key)
     .owners.filter((owner) => owner !== state.self)

@@ -1,4 +1,12 @@
-/** A coordinator's quorum reads: asks just enough replicas, takes the newest version, and repairs stale replicas. */
+/**
+ * The read phase of a Dynamo coordinator. The coordinator asks the key's replicas (by default only
+ * as many as the read level needs), takes the newest version among the answers, and repairs the
+ * replicas that returned an older version.
+ *
+ * With blocking read repair, the client's reply waits until a read quorum holds the newest version.
+ * Otherwise the reply is sent first, and late answers can still trigger repairs. An update or
+ * compare-and-set continues with a write phase (coordinate-write.ts).
+ */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply, Request, Value } from '../../model.ts';
 import { ageHere } from './staleness-bounds.ts';
@@ -17,14 +25,20 @@ import type { Coordination, DynamoMessage, DynamoStep } from './types.ts';
 
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
-/** Shared one-element replica lists. The history stores who answered each read, so sharing saves memory. */
-const SINGLES: (readonly ReplicaId[])[] = [];
-const only = (replica: ReplicaId): readonly ReplicaId[] => (SINGLES[replica] ??= [replica]);
+/**
+ * A cache of lists that contain a single replica id, indexed by that id. The history stores which
+ * replicas answered each read, so sharing the lists saves memory.
+ */
+const SINGLETON_LISTS: (readonly ReplicaId[])[] = [];
+const singletonList = (replica: ReplicaId): readonly ReplicaId[] => (SINGLETON_LISTS[replica] ??= [replica]);
 
 type Reading = Extract<Coordination, { kind: 'reading' }>;
 
-/** A CRDT's update needs no other replica's state. Returns false unless the key merges and is stored here. */
-function updatesLocally(step: DynamoStep, request: Request): boolean {
+/**
+ * Applies an update of a CRDT to the local version, without reading from other replicas. Returns
+ * false, and does nothing, if the key is not a CRDT or this replica does not own it.
+ */
+function tryLocalUpdate(step: DynamoStep, request: Request): boolean {
   const { state, config } = step;
   const newest = readable(state, config, request.op.key);
   if (!merges(newest) || !isOwner(state, request.op.key, state.self)) return false;
@@ -34,7 +48,7 @@ function updatesLocally(step: DynamoStep, request: Request): boolean {
     startedAt: step.monotonicNow,
     newest,
     stalenessBound: ageHere(step),
-    readFrom: only(state.self),
+    readFrom: singletonList(state.self),
   });
   return true;
 }
@@ -42,7 +56,7 @@ function updatesLocally(step: DynamoStep, request: Request): boolean {
 export function startRead(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { key } = request.op;
-  if (config.localUpdates && request.op.f === 'update' && updatesLocally(step, request)) return;
+  if (config.localUpdates && request.op.f === 'update' && tryLocalUpdate(step, request)) return;
   const placement = placementOf(step, key);
   const { liveReplicas } = placement;
   const required = placement.required.read;
@@ -128,7 +142,7 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
     repairStale(step, reading, 0);
     return;
   }
-  const readFrom = answers.length === 1 ? only(answers[0]!.from) : answers.map(({ from }) => from);
+  const readFrom = answers.length === 1 ? singletonList(answers[0]!.from) : answers.map(({ from }) => from);
   if (shortage(required, readFrom, regionOf(config)) !== null) {
     state.coordinations.set(request.id, reading);
     return;
@@ -136,7 +150,8 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
   dynamoAssertions.active?.gathered(step, 'read', required, readFrom);
   const versions = answers.map(({ version }) => version);
   const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
-  // The result is as fresh as the freshest responder, so use the smallest staleness bound.
+  // The result is at least as fresh as the freshest responder's data, so use the smallest staleness
+  // bound.
   const stalenessBound = answers.reduce(
     (least, answer) => Math.min(least, answer.stalenessBound),
     Infinity,
@@ -184,16 +199,19 @@ function keepReading({ state, out }: DynamoStep, reading: Reading, complete: boo
 function repairStale(
   step: DynamoStep,
   { answers, request }: Reading,
-  waits: number,
+  waitingOperation: number,
 ): readonly ReplicaId[] {
   const { state, config } = step;
   if (config.readRepair === 'off' || answers.length === 1) return NO_REPLICAS;
   const { newest, stale } = findStaleReplicas(answers, config);
   const owners = stale.filter((replica) => isOwner(state, request.op.key, replica));
-  return repair(step, newest, owners, waits);
+  return repair(step, newest, owners, waitingOperation);
 }
 
-/** Blocking read repair: replies once enough replicas for the read level have the newest version. */
+/**
+ * Handles an acknowledgement of a blocking read repair. The read continues once enough replicas for
+ * the read level have the newest version.
+ */
 export function onReadRepairAck(step: DynamoStep, from: ReplicaId, operation: OperationId): void {
   const { state, config, out } = step;
   const repairing = state.coordinations.get(operation);
@@ -217,16 +235,17 @@ type Concluding = Pick<
 /** Continues an operation after its read phase, or fails it if the data exceeds the staleness limit. */
 function conclude(
   step: DynamoStep,
-  { request, startedAtWallClock, startedAt, newest, stalenessBound: atFirst, readFrom }: Concluding,
+  { request, startedAtWallClock, startedAt, newest, stalenessBound: boundAtStart, readFrom }: Concluding,
 ): void {
   const { id, op } = request;
   readIsAnswered(step, id, startedAt);
   cancelHedge(step, id);
-  const age = atFirst + step.monotonicNow - startedAt;
+  const age = boundAtStart + step.monotonicNow - startedAt;
   if (age > step.config.maxAge) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // Injected bug: timestamp the update with the request's time, which may precede the version that it read.
+  // This injected bug gives the update the time at which the request arrived, which may be earlier
+  // than the version that it read.
   const late = step.config.bug === 'stamp-of-send-time' ? startedAtWallClock : null;
   const seen = newest.value;
   switch (op.f) {
@@ -261,7 +280,7 @@ function conclude(
   }
 }
 
-/** Declines a request and remembers the reply, so that a retry gets the same one. */
+/** Declines a request and remembers the reply, so that a retry gets the same reply. */
 function decline(
   { state, out }: DynamoStep,
   { id, client }: Request,

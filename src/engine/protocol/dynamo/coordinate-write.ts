@@ -1,5 +1,8 @@
 /**
- * A coordinator's quorum write: it sends out a version, awaits acknowledgements and keeps hints for absent replicas.
+ * The write phase of a Dynamo coordinator. The coordinator sends the new version to the key's
+ * replicas, and replies to the client once enough of them have acknowledged it for the write level.
+ * It keeps waiting for the others, and stores a hint for each replica that is down or does not
+ * acknowledge before the timeout.
  */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
@@ -52,7 +55,8 @@ export function startWrite(
   state.recentWrites.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   trackUndelivered(step, version);
-  // Store locally before sending: staleness bounds and CRDTs assume that a replica has all its own writes.
+  // Store the version locally before sending it, because staleness bounds and CRDTs assume that a
+  // replica has all of its own writes.
   if (tracksStaleness(config) || merges(version)) apply(step, version);
   // Send to the other replicas without waiting for the local disk, so that all disks work in parallel.
   for (const { replica, owner } of targets) {
@@ -62,7 +66,7 @@ export function startWrite(
     out.setTimer(timerOf(operation), config.writeTimeout, config.writeTimeout);
   }
   const own = targets.find(({ replica }) => replica === state.self);
-  if (own !== undefined) take(step, own.owner, version);
+  if (own !== undefined) storeOrHint(step, own.owner, version);
   const acked = own === undefined ? hinted : [state.self].concat(hinted);
   const write = { version, readFrom, targets, required };
   onAcks(step, write, acked, false);
@@ -86,7 +90,7 @@ function placedForWrite(
   };
 }
 
-function take(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
+function storeOrHint(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   if (owner === step.state.self) apply(step, version);
   else storeHint(step, owner, version);
 }
@@ -99,7 +103,7 @@ export function onCopy(
 ): void {
   const ack = { kind: 'copy-ack', operation: version.value.id } as const;
   if (step.config.bug === 'ack-before-apply') step.out.send(from, ack);
-  take(step, owner, version);
+  storeOrHint(step, owner, version);
   if (step.config.bug !== 'ack-before-apply') step.out.send(from, ack);
 }
 
@@ -155,7 +159,10 @@ function acknowledgement({ version, readFrom }: Write, acked: readonly ReplicaId
   return { outcome: 'ok', data, ...more, answeredBy, ...(seen && { seen }) };
 }
 
-/** Stores hints for replicas that did not acknowledge, and replies `unknown` if the client still waits. */
+/**
+ * Handles a write's timeout. Stores hints for the replicas that did not acknowledge, and replies
+ * `unknown` if the client has no reply yet.
+ */
 export function onWriteTimeout(step: DynamoStep, writing: Writing): void {
   const { state, config, out } = step;
   const { write, acked, hasReplied } = writing;

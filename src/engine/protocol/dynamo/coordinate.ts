@@ -1,7 +1,8 @@
 /**
  * Handles a client request at its coordinator, which may be any replica (Dynamo §4.5). An update or
- * compare-and-set reads at the read level, then writes at the write level. A quorum is not a lock, so two
- * concurrent ones may both succeed. The levels SERIAL and LOCAL_SERIAL run Paxos instead.
+ * compare-and-set first reads at the read level, and then writes at the write level. A quorum is
+ * not a lock, so two concurrent updates may both succeed. The levels SERIAL and LOCAL_SERIAL use
+ * Paxos instead.
  */
 import type { OperationId, Request } from '../../model.ts';
 import { isSerial } from '../../validation/level.ts';
@@ -17,14 +18,14 @@ export function onInvoke(step: DynamoStep, request: Request): void {
   if (step.state.paxos.proposers.has(request.id)) return;
   if (isSerial(op.f === 'read' ? step.config.read : step.config.write))
     return startOperation(step, request);
-  if (step.config.bug !== 'retry-without-dedupe' && isServed(step, request)) return;
+  if (step.config.bug !== 'retry-without-dedupe' && tryHandleRetry(step, request)) return;
   if (op.f === 'write')
     return startWrite(step, newVersion(step, request, { data: op.data }, null), []);
   return startRead(step, request);
 }
 
 /** Deduplicates retries. Returns true if the request is a retry and has been handled. */
-function isServed(step: DynamoStep, { id, client }: Request): boolean {
+function tryHandleRetry(step: DynamoStep, { id, client }: Request): boolean {
   const { state, out } = step;
   const coordination = state.coordinations.get(id);
   // The first attempt is still in progress, and its reply will serve the retry too.

@@ -1,4 +1,7 @@
-/** Versions of a state-based CRDT (Shapiro et al. 2011, §2), ordered by version vector instead of timestamp. */
+/**
+ * Functions for the versions of a state-based CRDT (Shapiro et al. 2011, §2). Such versions are
+ * compared by version vector and not by timestamp, and concurrent versions are merged.
+ */
 import { hashIntegers } from '../../causality/hash.ts';
 import { compareVersions } from '../../causality/stamp.ts';
 import {
@@ -18,10 +21,14 @@ export interface MergingVersion extends DynamoVersion {
 export const merges = (version: DynamoVersion): version is MergingVersion =>
   version.merged !== undefined;
 
+/** Returns true if `a` includes a change that `b` lacks. */
 export const hasMore = (a: MergingVersion, b: MergingVersion): boolean =>
   !dominates(b.merged, a.merged);
 
-/** Identifies a CRDT state by hashing its version vector: equal vectors imply equal content. */
+/**
+ * Returns a hash of a version vector. It identifies a CRDT's state, because equal vectors imply
+ * equal content.
+ */
 export const mergeHashOf = (merged: VersionVector): number => hashIntegers(merged);
 
 export function joinVersions(
@@ -62,4 +69,5 @@ export function withLocalChange(
   };
 }
 
+/** The version vector and its hash for a CRDT that has had no changes yet. */
 export const NOTHING_MERGED = { merged: NO_HISTORY, mark: mergeHashOf(NO_HISTORY) } as const;

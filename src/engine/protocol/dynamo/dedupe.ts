@@ -6,7 +6,7 @@ import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';
 import type { DynamoVersion } from './types.ts';
 
-const PER_CLIENT = 16;
+const WRITES_PER_CLIENT = 16;
 
 /**
  * Stores each client's recent writes to recognise retries. Retries are rare, so fast inserts matter more than fast
@@ -18,7 +18,7 @@ export class RecentWrites {
   /** Two numbers per client: its highest write id at `2 * row`, and its write count at `2 * row + 1`. */
   private rowHeaders: number[] = [];
   /**
-   * One ring buffer per client, all in one flat array. Each holds the client's last `PER_CLIENT` writes in id order.
+   * One ring buffer per client, all in one flat array. Each holds the client's last `WRITES_PER_CLIENT` writes in id order.
    */
   private versions: (DynamoVersion | undefined)[] = [];
 
@@ -32,7 +32,10 @@ export class RecentWrites {
     this.versions[placeOf(row, rowHeaders[2 * row + 1]!++)] = version;
   }
 
-  /** The version created by an earlier attempt of operation `id`, if this replica saw it. */
+  /**
+   * Returns the version that an earlier attempt of operation `id` created, if this replica has seen
+   * it.
+   */
   versionOf(id: OperationId): DynamoVersion | undefined {
     const row = this.rowOfClient.get(clientOf(id));
     if (row === undefined || id > this.rowHeaders[2 * row]!) return undefined;
@@ -51,7 +54,7 @@ export class RecentWrites {
     const row = this.rowOfClient.size;
     this.rowOfClient.set(client, row);
     this.rowHeaders.push(-Infinity, 0);
-    for (let i = 0; i < PER_CLIENT; i++) this.versions.push(undefined);
+    for (let i = 0; i < WRITES_PER_CLIENT; i++) this.versions.push(undefined);
     return row;
   }
 
@@ -60,18 +63,18 @@ export class RecentWrites {
     const known = this.versionsInRow(row);
     const place = known.findIndex(({ value }) => value.id >= id);
     if (known[place]!.value.id === id) return;
-    const all = known.toSpliced(place, 0, version).slice(-PER_CLIENT);
-    all.forEach((each, i) => (this.versions[placeOf(row, i)] = each));
+    const all = known.toSpliced(place, 0, version).slice(-WRITES_PER_CLIENT);
+    all.forEach((recent, i) => (this.versions[placeOf(row, i)] = recent));
     this.rowHeaders[2 * row + 1] = all.length;
   }
 
   private versionsInRow(row: number): DynamoVersion[] {
     const count = this.rowHeaders[2 * row + 1]!;
     const listed: DynamoVersion[] = [];
-    for (let i = Math.max(0, count - PER_CLIENT); i < count; i++)
+    for (let i = Math.max(0, count - WRITES_PER_CLIENT); i < count; i++)
       listed.push(this.versions[placeOf(row, i)]!);
     return listed;
   }
 }
 
-const placeOf = (row: number, count: number): number => row * PER_CLIENT + (count % PER_CLIENT);
+const placeOf = (row: number, count: number): number => row * WRITES_PER_CLIENT + (count % WRITES_PER_CLIENT);

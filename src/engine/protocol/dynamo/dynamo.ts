@@ -1,7 +1,15 @@
 /**
- * Dynamo (DeCandia et al., SOSP 2007) with Cassandra's consistency levels, as a pure state machine: preference
- * lists, coordinators, strict and sloppy quorums, hinted handoff, read repair, Merkle anti-entropy and
- * last-write-wins, and Paxos for conditional writes (see paxos/). Not modelled: siblings, gossip, membership change.
+ * Implements Dynamo (DeCandia et al., SOSP 2007), with Cassandra's consistency levels, as a pure
+ * state machine. This file holds a replica's state and passes each input to the module that handles
+ * it.
+ *
+ * There is no leader. The replica that receives a request coordinates it: it finds the key's owners
+ * on a hash ring, and waits for a strict or sloppy quorum of them. Conflicts are resolved by
+ * last-write-wins, or by merging if the key is a CRDT. Hinted handoff, read repair and Merkle-tree
+ * anti-entropy make the replicas converge after a fault. Conditional writes at a serial level use
+ * Paxos (see paxos/).
+ *
+ * Siblings, gossip and membership changes are not modelled.
  */
 import { INITIAL } from '../../model.ts';
 import type { Key, Protocol, ReplicaId, Value } from '../../model.ts';
@@ -104,7 +112,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
     if (input.kind === 'deliver' && input.message.kind === 'heartbeat') {
       measureRoundTrip(state, config, monotonicNow, input.from, input.message);
       if (input.message.upTo !== undefined) recordUpTo(state, input.from, input.message.upTo);
-      // Fast path: heartbeats from live peers are half of all inputs and need no reply.
+      // Return early for a heartbeat from a live peer. Such heartbeats are half of all inputs, and
+      // need no reply.
       if (isAlive(state, input.from) && !config.suspectByTimer) {
         state.heardAt[input.from] = monotonicNow;
         return;

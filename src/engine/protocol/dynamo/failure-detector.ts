@@ -1,6 +1,7 @@
 /**
- * A local failure detector (Dynamo §4.8.3) with all-to-all heartbeats, not gossip. It suspects replicas that stay
- * silent. A false suspicion may fail a request or create a needless hint, but is safe.
+ * A local failure detector (Dynamo §4.8.3). It uses all-to-all heartbeats instead of gossip, and
+ * suspects a peer that has sent nothing for too long. A false suspicion may fail a request or
+ * create a needless hint, but is safe.
  */
 import type { ReplicaId } from '../../model.ts';
 import { heartbeatFor, keepInOrder } from './round-trips.ts';
@@ -23,7 +24,10 @@ function heardFrom({ state, config, monotonicNow, out }: DynamoStep, peer: Repli
     out.setTimer(`${SUSPECT}${peer}`, config.suspectAfter, config.suspectAfter);
 }
 
-/** After a start, assumes that every peer is alive until `suspectAfter` has passed. */
+/**
+ * Starts the failure detector after a boot. Every peer is assumed to be alive until `suspectAfter`
+ * has passed.
+ */
 export function startDetecting(step: DynamoStep): void {
   for (const peer of step.state.peers) heardFrom(step, peer);
 }

@@ -8,8 +8,9 @@ import { placementOf, regionOf } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 
 /**
- * With `membersCoordinate`, only replicas on the key's preference list may coordinate a request. Any other replica
- * forwards it to the nearest live member. Returns true if the request was forwarded.
+ * Forwards a request to the nearest live replica on the key's preference list, if
+ * `membersCoordinate` is set and this replica is not on that list. Returns true if the request was
+ * forwarded.
  */
 export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;

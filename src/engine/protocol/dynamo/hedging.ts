@@ -1,6 +1,7 @@
 /**
- * Hedged requests: a coordinator that still lacks its quorum after `hedgeAfter` asks every live replica that has not
- * answered. One more replica, as in speculation.ts, is too few where two have just failed.
+ * Implements hedged requests. If a coordinator still lacks its quorum after `hedgeAfter`, it sends
+ * the request to every live replica that has not answered. Asking just one more replica, as
+ * speculation.ts does, is not enough when two replicas have just failed.
  */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';
@@ -9,15 +10,22 @@ import { repair } from './read-repair.ts';
 import { isOwner } from './store.ts';
 import type { Coordination, DynamoStep } from './types.ts';
 
-/** One round can be lost on a route that is still being repaired. Endless rounds would feed an overload. */
+/**
+ * The rounds of hedging for one phase. There are several because a round can be lost on a route
+ * that is still being repaired, and they are limited because endless rounds would make an overload
+ * worse.
+ */
 const ROUNDS = [1, 2, 3];
 
 export const hedgeTimersOf = (operation: OperationId) =>
   ROUNDS.map((round) => `operation/${operation}/hedge/${round}` as const);
 
-/** Call when a phase of the operation starts to wait for other replicas. */
-export function armHedge({ config, out }: DynamoStep, operation: OperationId, done = 0): void {
-  const timer = config.hedgeAfter > 0 && hedgeTimersOf(operation)[done];
+/**
+ * Sets the timer for the next round of hedging, if hedging is on and a round is left. Call this
+ * when a phase of the operation starts to wait for other replicas.
+ */
+export function armHedge({ config, out }: DynamoStep, operation: OperationId, roundsDone = 0): void {
+  const timer = config.hedgeAfter > 0 && hedgeTimersOf(operation)[roundsDone];
   if (timer) out.setTimer(timer, config.hedgeAfter, config.hedgeAfter);
 }
 
@@ -32,15 +40,15 @@ export function onHedgeTimer(step: DynamoStep, operation: OperationId, round: nu
   else if (waiting.kind === 'writing') writeAgain(step, waiting);
   else {
     const { key } = waiting.request.op;
-    const owners = silent(step, key, waiting.upToDate).filter((one) =>
-      isOwner(step.state, key, one),
+    const owners = unansweredReplicas(step, key, waiting.upToDate).filter((replica) =>
+      isOwner(step.state, key, replica),
     );
     repair(step, waiting.newest, owners, operation);
   }
   armHedge(step, operation, round);
 }
 
-const silent = (step: DynamoStep, key: string, answered: readonly ReplicaId[]): ReplicaId[] =>
+const unansweredReplicas = (step: DynamoStep, key: string, answered: readonly ReplicaId[]): ReplicaId[] =>
   placementOf(step, key).liveReplicas.filter(
     (replica) => replica !== step.state.self && !answered.includes(replica),
   );
@@ -48,7 +56,7 @@ const silent = (step: DynamoStep, key: string, answered: readonly ReplicaId[]): 
 function readAgain(step: DynamoStep, reading: Extract<Coordination, { kind: 'reading' }>): void {
   const { id: operation, op } = reading.request;
   const { key } = op;
-  const others = silent(
+  const others = unansweredReplicas(
     step,
     key,
     reading.answers.map(({ from }) => from),

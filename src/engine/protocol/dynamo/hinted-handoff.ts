@@ -1,4 +1,7 @@
-/** Hinted handoff (Dynamo §4.6): a hint is sent when its target replica seems alive, and deleted once acknowledged. */
+/**
+ * Implements hinted handoff (Dynamo §4.6). A hint is a write that is kept for a replica that missed
+ * it. The hint is sent when that replica seems alive, and deleted once it is acknowledged.
+ */
 import { INITIAL } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
 import { NEVER, trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
@@ -8,7 +11,9 @@ import { hintIdOf } from './hints.ts';
 import { addHint, apply, removeHints, storeHint } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
-/** Maximum hints per handoff message. Each acknowledgement triggers the next batch. */
+/**
+ * The maximum number of hints in one handoff message. Each acknowledgement triggers the next batch.
+ */
 const BATCH = 64;
 
 export function sendHints(step: DynamoStep, owner: ReplicaId): void {
@@ -46,9 +51,10 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
 }
 
 /**
- * Stores a hint for a replica (`owner`) that missed a write, unless it has been down longer than the hint window, as in
- * Cassandra. Sloppy-quorum fallbacks store hints without this check, as their hints count towards the write quorum.
- * Simplification: the measured downtime resets when this replica restarts.
+ * Stores a hint for a replica (`owner`) that missed a write. As in Cassandra, no hint is stored if
+ * that replica has been down for longer than the hint window. The fallback replicas of a sloppy
+ * quorum store hints without this check, because their hints count towards the write quorum. As a
+ * simplification, the measured downtime resets when this replica restarts.
  */
 export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   const { state, config, monotonicNow, out } = step;

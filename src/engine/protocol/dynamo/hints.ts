@@ -15,12 +15,15 @@ export const cloneHints = ({ list, highestHintedIds }: HintStore): HintStore => 
 });
 
 /**
- * The id by which a replica acknowledges a hint (hinted handoff). For a CRDT it is a hash of the merged state, so that
- * a late acknowledgement of an older state cannot delete a newer hint.
+ * Returns the id by which a replica acknowledges a hint. For a CRDT the id is a hash of the merged
+ * state, so that a late acknowledgement of an older state cannot delete a newer hint.
  */
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
-/** Finds the hint for `owner` that `version` would replace: one for the same write or, for a CRDT, the same key. */
+/**
+ * Finds the stored hint for `owner` that `version` would replace. That is a hint for the same write
+ * or, for a CRDT, a hint for the same key.
+ */
 export function hintLike(
   hints: HintStore,
   owner: ReplicaId,

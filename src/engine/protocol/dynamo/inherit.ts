@@ -30,9 +30,9 @@ function versionOf(
 }
 
 /**
- * Builds a replica's initial journal after a switch to Dynamo. It stores the values of keys that it owns, and keeps the
- * rest as hints for their owners. With hinted handoff on, CRDT values converted by the switch become hints too, to
- * reach peers sooner.
+ * Builds a replica's initial journal after a switch to Dynamo. The replica stores the keys that it
+ * owns, and keeps the other keys as hints for their owners. If hinted handoff is on, the CRDT
+ * values that the switch converted also become hints, so that they reach the peers sooner.
  */
 export function inherit(
   self: ReplicaId,

@@ -30,7 +30,7 @@ interface InspectedProposer {
   readonly operation: OperationId;
   readonly ballot: Ballot;
   readonly round: PaxosRound['name'];
-  /** Replies received in the current Paxos round, and the number needed. */
+  /** The number of replies received in the current Paxos round. `need` is the number required. */
   readonly have: number;
   readonly need: number;
 }
@@ -39,7 +39,10 @@ export interface DynamoInspection extends ReplicaInspection {
   readonly protocol: 'dynamo';
   readonly versions: readonly InspectedVersion[];
   readonly keys: number;
-  /** The latest timestamp that this replica had to raise, or 0. */
+  /**
+   * The latest timestamp that this replica had to set ahead of its clock, to make a write newer
+   * than a known version. It is 0 if that never happened.
+   */
   readonly raisedStamp: Micros;
   readonly hints: readonly (InspectedVersion & {
     readonly owner: ReplicaId;
@@ -47,7 +50,8 @@ export interface DynamoInspection extends ReplicaInspection {
   })[];
   readonly hintCount: number;
   /**
-   * Both Paxos lists are truncated for display: `acceptors` to the highest ballots, `proposers` to the oldest entries.
+   * The Paxos acceptors with the highest ballots. This list is truncated for display, and so is
+   * `proposers`, which keeps the oldest entries.
    */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;

@@ -1,6 +1,7 @@
 /**
- * Consistency levels: how many replicas must respond, and in which regions. A level is a Cassandra name or a number
- * (Dynamo's R and W). Quorum sizes count all of a key's owners, even unreachable ones.
+ * Turns a consistency level into the number of replicas that must respond, and the regions that
+ * they must be in. A level is a Cassandra name or a number (Dynamo's R and W). Quorum sizes are
+ * computed from all of a key's owners, including unreachable owners.
  */
 import type { ConsistencyLevelName as LevelName } from '../../validation/level.ts';
 import type { ReplicaId } from '../../model.ts';
@@ -17,10 +18,15 @@ interface RegionQuorum {
   readonly requiredCount: number;
   readonly replicaCount: number;
 }
+/** The quorums that an operation needs. All of them must be met. */
 export type Requirement = readonly RegionQuorum[];
 
 export type RegionOf = (replica: ReplicaId) => string;
 
+/**
+ * Returns the quorums that `level` requires for a key with these owners. `local` is the
+ * coordinator's region.
+ */
 export function requirement(
   level: ConsistencyLevel,
   owners: readonly ReplicaId[],
@@ -58,7 +64,10 @@ export function requirement(
   }
 }
 
-/** Finds the first quorum in `required` that `replicas` fall short of and returns its counts. Null if all are met. */
+/**
+ * Finds the first quorum in `required` that `replicas` do not meet, and returns its counts. Returns
+ * null if every quorum is met.
+ */
 export function shortage(
   required: Requirement,
   replicas: readonly ReplicaId[],
@@ -74,7 +83,10 @@ export function shortage(
   return null;
 }
 
-/** Returns just enough of `replicas` to meet `required`, preferring earlier ones. */
+/**
+ * Returns just enough of `replicas` to meet `required`, preferring the replicas that come first in
+ * the list.
+ */
 export function justEnough(
   required: Requirement,
   replicas: readonly ReplicaId[],

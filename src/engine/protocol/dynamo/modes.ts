@@ -1,6 +1,9 @@
 import type { ModePreset } from '../record.ts';
 
-/** Read repair runs after the reply in mode `ap` (like Dynamo) and before it in `tunable` (like Cassandra). */
+/**
+ * The two Dynamo modes. In `ap`, read repair runs after the reply, as in Dynamo. In `tunable`, it
+ * runs before the reply, as in Cassandra.
+ */
 export const DYNAMO_MODES = {
   ap: {
     protocol: 'dynamo',

@@ -11,22 +11,23 @@ import { stored } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
 /**
- * Creates a write's new version. `base` is the version read beforehand, or null for a blind write. `dated` overrides
- * the timestamp.
+ * Creates the new version for a write. `base` is the version that was read beforehand, or null for
+ * a blind write. `fixedTime`, if not null, is used as the timestamp.
  */
 export function newVersion(
   step: DynamoStep,
   request: Request,
   content: Content,
   base: DynamoVersion | null,
-  dated: Micros | null = null,
+  fixedTime: Micros | null = null,
 ): DynamoVersion {
   const { state } = step;
   const { key } = request.op;
-  const stamp: Stamp = dated === null ? nextStamp(step, request, base) : [dated, state.self];
+  const stamp: Stamp = fixedTime === null ? nextStamp(step, request, base) : [fixedTime, state.self];
   dynamoAssertions.active?.stamped(step, base, stamp);
   const held = joinVectors(state.contexts.get(key) ?? NO_HISTORY, base?.vector ?? NO_HISTORY);
-  // The vector must advance even where the timestamp goes back.
+  // With `volatileTimestamps`, a timestamp can be lower than an earlier one. The version vector
+  // must still advance, so raise its counter if necessary.
   const counter = step.config.volatileTimestamps
     ? Math.max(stamp[0], (held[state.self] ?? 0) + 1)
     : stamp[0];
@@ -52,20 +53,20 @@ function changeContext(
 }
 
 /**
- * Applies an update to `read`, the version that the coordinator read. Returns the new version, `Limited` if a limit
- * would be exceeded, or null if declined.
+ * Applies an update to `read`, the version that the coordinator read, and returns the new version.
+ * Returns a `Limited` object if the update would exceed a limit, or null if the update is declined.
  */
 export function changedVersion(
   step: DynamoStep,
   request: Request,
   { key, change }: Update,
   read: DynamoVersion,
-  dated: Micros | null,
+  fixedTime: Micros | null,
 ): DynamoVersion | Limited | null {
   const { change: changing, limited } = step.config.kindOf(key);
   const content = changing(read.value, change, changeContext(step, request));
   if (!content) return limited?.(read.value, change) ?? null;
-  return newVersion(step, request, content, read, dated);
+  return newVersion(step, request, content, read, fixedTime);
 }
 
 /** Applies an update to a CRDT, after merging `read` with the local version so that no change is lost. */
@@ -91,8 +92,9 @@ export function mergingVersion(
 }
 
 /**
- * Returns a write's timestamp, later than any that this replica has issued. To withstand clock skew it is also later
- * than the key's known versions, unless `rawTimestamps` or `stamp: 'client'` is set.
+ * Returns a write's timestamp, which is later than any that this replica has issued. To withstand
+ * clock skew, it is also later than the key's known versions, unless `rawTimestamps` is set or
+ * `timestampSource` is `client`.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

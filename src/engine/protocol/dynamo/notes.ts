@@ -38,7 +38,7 @@ export type PaxosNote =
 
 export type DynamoNote =
   | PaxosNote
-  /** Event: a coordinator starts an operation's read or write phase. */
+  /** A coordinator started the read or write phase of an operation. */
   | {
       readonly kind: 'coordinated';
       readonly operation: OperationId;

@@ -1,6 +1,7 @@
 /**
- * Chooses the replicas for an operation. Strict quorum: the key's owners. Sloppy (Dynamo §4.6): the first n live
- * replicas on the ring, with fallbacks for owners that are down.
+ * Chooses the replicas that an operation is sent to. With a strict quorum, they are the key's
+ * owners. With a sloppy quorum (Dynamo §4.6), they are the first n live replicas on the hash ring,
+ * so a fallback replica takes the place of each owner that is down.
  */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { Key, OperationId, ReplicaId } from '../../model.ts';
@@ -19,7 +20,10 @@ import type {
   Target,
 } from './types.ts';
 
-/** Caches each service's hash ring, so that all its replicas share one object. This is faster than a copy each. */
+/**
+ * A cache of each service's hash ring. All replicas of the service share one ring, which is faster
+ * than building a copy for each.
+ */
 const rings = new WeakMap<DynamoConfig, Ring>();
 
 export function ringUnder(config: DynamoConfig): Ring {
@@ -54,6 +58,10 @@ export function ownRegionFirst(
   return [others.filter(isNear), others.filter((replica) => !isNear(replica))];
 }
 
+/**
+ * Returns the live replicas that should receive a write, and the unreachable owners for which there
+ * is no fallback replica.
+ */
 export function placeReplicas(
   { owners, fallbacks }: PreferenceList,
   config: DynamoConfig,
@@ -70,7 +78,10 @@ export function placeReplicas(
   return { targets, ownersWithoutFallback };
 }
 
-/** The replicas that an operation on `key` goes to, given which are believed alive. Cached. */
+/**
+ * Returns the replicas and quorums for an operation on `key`, given which replicas are believed to
+ * be alive. The result is cached.
+ */
 export function placementOf({ state, config }: DynamoStep, key: Key): Placement {
   // A mode switch may keep the replica's state but change its read and write levels, so clear the placement cache.
   if (state.placementConfig !== config) {
@@ -106,7 +117,10 @@ function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Place
   };
 }
 
-/** Removes a fallback replica from `healthy` and returns it, preferring one in the owner's region. */
+/**
+ * Removes a fallback replica from `healthy` and returns it. A replica in the owner's region is
+ * preferred.
+ */
 function takeFallback(
   owner: ReplicaId,
   healthy: ReplicaId[],
@@ -128,6 +142,9 @@ function requiredBy(
   return requirement(level, counted, region, region(state.self));
 }
 
+/**
+ * Returns the replicas to contact in one phase of an operation, according to the fanout setting.
+ */
 export function sentTo(
   { liveReplicas, required, nearestQuorums }: Placement,
   config: DynamoConfig,
@@ -147,11 +164,14 @@ function shuffled(replicas: readonly ReplicaId[], by: readonly number[]): readon
   return replicas.toSorted((a, b) => draws.get(a)! - draws.get(b)!);
 }
 
-/** Sorts targets: the coordinator, then owners, then fallback replicas; each group by round-trip time. */
+/**
+ * Sorts the targets so that the coordinator comes first, then the key's owners, and then the
+ * fallback replicas. Within each group, the targets are sorted by round-trip time.
+ */
 function nearestFirst(state: DynamoState, targets: readonly Target[]): readonly Target[] {
-  const standsIn = ({ replica, owner }: Target): number =>
+  const fallbackRank = ({ replica, owner }: Target): number =>
     replica === owner || replica === state.self ? 0 : 1;
   return targets.toSorted(
-    (a, b) => standsIn(a) - standsIn(b) || rankOf(state, a.replica) - rankOf(state, b.replica),
+    (a, b) => fallbackRank(a) - fallbackRank(b) || rankOf(state, a.replica) - rankOf(state, b.replica),
   );
 }

@@ -31,6 +31,9 @@ const total = (required: Requirement): number =>
 const isAnywhere = (required: Requirement): boolean =>
   required.some(({ region }) => region === null);
 
+/**
+ * Returns the smallest number of replicas that a write quorum and a read quorum can have in common.
+ */
 export function fewestShared(write: Requirement, read: Requirement, replicaCount: number): number {
   // If either quorum may use replicas in any region, the guaranteed overlap is just R + W - N.
   if (isAnywhere(write) || isAnywhere(read))
@@ -41,6 +44,7 @@ export function fewestShared(write: Requirement, read: Requirement, replicaCount
   }, 0);
 }
 
+/** Returns an example of a write quorum and a read quorum that overlap as little as possible. */
 export function leastOverlap(
   write: Requirement,
   read: Requirement,
@@ -54,6 +58,6 @@ export function leastOverlap(
   }
   const first = justEnough(write, owners, region);
   const others = owners.filter((owner) => !first.includes(owner));
-  const outOfItsWay = [...others.toReversed(), ...first.toReversed()];
-  return { write: first, read: justEnough(read, outOfItsWay, region) };
+  const unusedFirst = [...others.toReversed(), ...first.toReversed()];
+  return { write: first, read: justEnough(read, unusedFirst, region) };
 }

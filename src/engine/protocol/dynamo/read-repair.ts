@@ -18,8 +18,8 @@ export function findStaleReplicas(
 }
 
 /**
- * Writes `newest` to the `stale` replicas, and returns the ids of the remote ones. Pass 0 as `operation` if no
- * acknowledgement is needed.
+ * Writes `newest` to the `stale` replicas, and returns the stale replicas other than this one. Pass
+ * 0 as `operation` if no acknowledgement is needed.
  */
 export function repair(
   step: DynamoStep,

@@ -9,11 +9,11 @@ import { walkOf } from './ring.ts';
 import { apply, isOwner } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
-const EVERY: Micros = 1_000_000;
+const REBALANCE_INTERVAL: Micros = 1_000_000;
 
 export function armRebalance({ state, config, out }: DynamoStep): void {
   const tends = [...state.store.keys()].some((key) => config.kindOf(key).tend);
-  if (tends) out.setTimer('tend', EVERY, EVERY);
+  if (tends) out.setTimer('tend', REBALANCE_INTERVAL, REBALANCE_INTERVAL);
 }
 
 function rebalanced(

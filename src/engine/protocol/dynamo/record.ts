@@ -14,9 +14,13 @@ import { resolveDynamoConfig, resolveSyncInterval } from './resolve-config.ts';
 import { checkDynamo, dynamoSettingsSchema } from './settings-schema.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
 
-/** Jitter can make the anti-entropy interval up to a quarter longer. */
-const SPREAD = 1.25;
+/** The factor by which random jitter can lengthen the anti-entropy interval. */
+const MAX_JITTER_FACTOR = 1.25;
 
+/**
+ * Returns an upper bound on the time that the replicas need to converge after the last fault has
+ * ended.
+ */
 function convergenceBound({
   antiEntropyInterval,
   hintedHandoff,
@@ -31,7 +35,7 @@ function convergenceBound({
   // The longest delay before a hint is sent: the write must time out, then up to one `hintInterval` passes.
   const hints = hintedHandoff ? writeTimeout + hintInterval : 0;
   // Anti-entropy visits one peer per round, so comparing with all of them takes `members.length - 1` rounds.
-  const compared = SPREAD * antiEntropyInterval * (members.length - 1);
+  const compared = MAX_JITTER_FACTOR * antiEntropyInterval * (members.length - 1);
   if (hints + compared === 0) return readRepair === 'off' ? noticed : Infinity;
   return noticed + hints + compared;
 }
@@ -42,6 +46,10 @@ function ownersOf(setup: ProtocolSetup, key: string): readonly number[] {
   return everywhere ? [...setup.hosts.keys()] : walkUnder(resolveDynamoConfig(setup), key).owners;
 }
 
+/**
+ * Describes Dynamo to the rest of the engine: its modes and settings, and how to build, inspect and
+ * switch its replicas.
+ */
 export const dynamo = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,

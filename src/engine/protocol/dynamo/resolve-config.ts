@@ -4,6 +4,10 @@ import { dynamoConfig } from './config.ts';
 import type { DynamoConfig } from './types.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
 
+/**
+ * Returns the replicas that only coordinate requests and store no data. With `coordinator:
+ * 'outside'`, these are the replicas that clients contact.
+ */
 export const outsideOf = ({
   settings,
   asked,
@@ -49,7 +53,10 @@ function resolveCommitLog({
 /** The default of Cassandra's commitlog_sync_period. */
 const COMMIT_LOG_INTERVAL: Micros = 10_000_000;
 
-/** How long an acknowledged write may stay unsynced; 0 if it is synced first. */
+/**
+ * Returns how long an acknowledged write may stay unsynced. The result is 0 if writes are synced
+ * before they are acknowledged.
+ */
 export function resolveSyncInterval({ settings }: ProtocolSetup): Micros {
   const { commitLogInterval = COMMIT_LOG_INTERVAL } = settings as DynamoScenarioSettings;
   return resolveCommitLog(settings) === 'periodic' ? commitLogInterval : 0;

@@ -6,7 +6,10 @@
 import { hashText32 } from '../../causality/hash.ts';
 import type { Key, ReplicaId } from '../../model.ts';
 
-/** Virtual nodes per replica: enough to balance the load, few enough to keep lookups cheap. */
+/**
+ * The number of virtual nodes for each replica. It is large enough to balance the load, and small
+ * enough to keep lookups cheap.
+ */
 const POINTS_PER_REPLICA = 32;
 
 interface RingToken {
@@ -22,7 +25,7 @@ export interface PerRegion {
 export interface Ring {
   /** The virtual nodes, in ring order. */
   readonly virtualNodes: readonly RingToken[];
-  /** Replication factor. Ignored if `perRegion` is set. */
+  /** The number of replicas that own each key. It is ignored if `perRegion` is set. */
   readonly replicationFactor: number;
   readonly perRegion: PerRegion | null;
   /** Cache of preference lists by key. They depend only on the ring, so clones share the cache. */

@@ -1,14 +1,16 @@
 /**
- * Measures round trips to peers so that a coordinator can ask the nearest, like Cassandra's dynamic snitch.
- * Heartbeats echo timestamps (RFC 7323), and times are smoothed as in TCP (RFC 6298, section 2). Simplification:
- * the real snitch times reads, so it also detects slow hosts.
+ * Measures the round-trip time to each peer, so that a coordinator can ask the nearest replicas, as
+ * Cassandra's dynamic snitch does. Heartbeats echo timestamps (RFC 7323), and the times are
+ * smoothed as in TCP (RFC 6298, section 2). Unlike this model, the real snitch times reads, so it
+ * also detects slow hosts.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { tracksStaleness, upToFor } from './staleness-bounds.ts';
 import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoute } from './types.ts';
 
-/** Sentinel round-trip time, longer than any real one. */
+/** A placeholder round-trip time that is longer than any real round trip. */
 const FAR: Micros = 1e15;
+/** The round-trip measurements of a peer from which no heartbeat has arrived yet. */
 export const NOT_HEARD: PeerRoute = {
   heartbeatSentAt: null,
   heardAt: 0,
@@ -39,7 +41,8 @@ export function measureRoundTrip(
 ): void {
   let { roundTrip, roundTripDeviation } = state.peerRoutes[from]!;
   if (echo !== null && held > suspectAfter) {
-    // The peer has not heard from us within the failure timeout, so treat it as the farthest peer.
+    // The peer has received no heartbeat from this replica within the failure timeout, so treat it
+    // as the farthest peer.
     roundTrip = FAR;
     roundTripDeviation = 0;
   } else if (echo !== null) {
@@ -54,7 +57,10 @@ export function measureRoundTrip(
   state.peerRoutes[from] = { heartbeatSentAt, heardAt: steady, roundTrip, roundTripDeviation };
 }
 
-/** A replica's proximity rank: lower is nearer, and equally near replicas share a rank. */
+/**
+ * Returns a replica's rank by distance from this replica. A lower rank is nearer, and equally near
+ * replicas share a rank.
+ */
 export function rankOf({ self, peersByDistance }: DynamoState, replica: ReplicaId): number {
   return replica === self ? -1 : peersByDistance.findIndex((group) => group.includes(replica));
 }
@@ -74,7 +80,10 @@ const atLeast = ({ roundTrip, roundTripDeviation }: PeerRoute): Micros =>
 const atMost = ({ roundTrip, roundTripDeviation }: PeerRoute): Micros =>
   roundTrip + roundTripDeviation;
 
-/** True if the peer groups in `peersByDistance` are still sorted by measured round-trip time, allowing for jitter. */
+/**
+ * Returns true if the peer groups in `peersByDistance` are still sorted by measured round-trip
+ * time, allowing for jitter.
+ */
 function isInOrder({ peerRoutes, peersByDistance }: DynamoState): boolean {
   let nearest = Infinity;
   for (let i = peersByDistance.length - 1; i >= 0; i -= 1) {

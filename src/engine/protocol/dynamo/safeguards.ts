@@ -8,6 +8,7 @@ const whose = 'Cassandra';
 
 const isOne = (level: string | number): boolean => [1, 'ONE', 'LOCAL_ONE'].includes(level);
 
+/** The Dynamo safety mechanisms that the user can switch off, to see what each of them prevents. */
 export const DYNAMO_SAFEGUARDS = [
   {
     id: 'raisedTimestamps',
@@ -56,7 +57,8 @@ export const DYNAMO_SAFEGUARDS = [
   },
   {
     id: 'hedgedRequests',
-    // It is no default, so a scenario that never had it has not given it up.
+    // Hedging is off by default. If the scenario does not set it, return null (not applicable)
+    // instead of reporting that it was switched off.
     isOn: ({ hedgeAfter }, { read, write }) =>
       hedgeAfter === undefined || [read, write].every((level) => isOne(level) || isSerial(level))
         ? null

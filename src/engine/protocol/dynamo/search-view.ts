@@ -8,7 +8,7 @@ import type { Ballot } from './paxos/ballot.ts';
 import type { Coordination, DynamoMessage, DynamoState } from './types.ts';
 
 const vector = (times: VersionVector, { order }: ViewContext) => times.map(order);
-const ballot = (one: Ballot, { order }: ViewContext) => [order(ballotTime(one)), one[1]];
+const ballot = (value: Ballot, { order }: ViewContext) => [order(ballotTime(value)), value[1]];
 
 const byKey =
   <Value>(view: (value: Value, context: ViewContext) => unknown) =>
@@ -18,10 +18,13 @@ const byKey =
       context,
     );
 
-const repeats = ({ mayTimeOut, mayResend }: ViewContext): boolean => mayTimeOut || mayResend;
+const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: ViewContext): boolean => mayTimeOut || mayResend;
 
-/** Once the client has its answer, further acknowledgements decide only who gets a hint at the timeout. */
-const isSettled = (one: Coordination): boolean => one.kind === 'writing' && one.hasReplied;
+/**
+ * Returns true for a write whose client already has its reply. Further acknowledgements then decide
+ * only which replicas get a hint at the timeout.
+ */
+const isSettled = (coordination: Coordination): boolean => coordination.kind === 'writing' && coordination.hasReplied;
 
 /** The phase in which a coordinator or a proposer counts each kind of reply. */
 const PHASES: Partial<Record<DynamoMessage['kind'], string>> = {
@@ -36,24 +39,30 @@ const PHASES: Partial<Record<DynamoMessage['kind'], string>> = {
 };
 
 function awaitedIn({ coordinations, paxos, placementConfig }: DynamoState): string[] {
-  const isOver = (one: Coordination): boolean =>
-    isSettled(one) ||
-    (one.kind === 'reading' && one.hasReplied && placementConfig.readRepair === 'off');
+  const isOver = (coordination: Coordination): boolean =>
+    isSettled(coordination) ||
+    (coordination.kind === 'reading' && coordination.hasReplied && placementConfig.readRepair === 'off');
   return [
-    ...[...coordinations].flatMap(([id, one]) => (isOver(one) ? [] : `${one.kind} ${id}`)),
+    ...[...coordinations].flatMap(([id, coordination]) => (isOver(coordination) ? [] : `${coordination.kind} ${id}`)),
     ...[...paxos.proposers].map(([id, { round }]) => `${round.name} ${id}`),
   ];
 }
 
+/**
+ * Defines which parts of a Dynamo replica's state the search for bugs compares, to recognize a
+ * state that it has already explored.
+ */
 export const dynamoView: SearchView = {
   fields: {
-    // Constants, caches, and what only the page reads.
+    // Ignore constants, caches, and fields that are only used for display.
     ...ignored('ring', 'peers', 'placements', 'placementConfig', 'changedKeys', 'raisedStamp'),
     ...ignored('answeredBy', 'readFrom', 'gathered', 'storedAt'),
-    // Latencies and ages, which decide nothing where every replica is asked and staleness has no bound.
+    // Ignore latencies and ages. They affect nothing in a searched run, in which every replica is
+    // asked and staleness is not bounded.
     ...ignored('readTimes', 'peerRoutes', 'peersByDistance', 'sentAt', 'echo', 'held'),
     ...ignored('startedAt', 'startedAtWallClock', 'receivedUpTo', 'stalenessBound'),
-    // A board suspects a peer by a timer of its own, so nothing reads this time.
+    // Ignore when a peer was last heard from. Searched runs suspect a peer through a timer
+    // (`suspectByTimer`), so nothing reads this time.
     ...ignored('heardAt'),
     stamp: ([time, replica]: Stamp, { order }) => [order(time), replica],
     lastStamp: (time: Micros, { order }) => order(time),
@@ -71,10 +80,10 @@ export const dynamoView: SearchView = {
     suspected: unordered,
     coordinations: (all: ReadonlyMap<OperationId, Coordination>, context) =>
       unordered(
-        [...all].filter(([, one]) => repeats(context) || !isSettled(one)),
+        [...all].filter(([, coordination]) => mayTimeOutOrResend(context) || !isSettled(coordination)),
         context,
       ),
-    pendingCommits: (commits: object, context) => (repeats(context) ? commits : undefined),
+    pendingCommits: (commits: object, context) => (mayTimeOutOrResend(context) ? commits : undefined),
     recentWrites: (writes: object, { mayResend }) => (mayResend ? writes : undefined),
   },
   replies: {

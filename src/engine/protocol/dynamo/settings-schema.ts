@@ -14,13 +14,19 @@ import { outsideOf } from './resolve-config.ts';
 
 /** A scenario's Dynamo settings. Defaults are in config.ts; times are in microseconds. */
 export interface DynamoScenarioSettings {
-  /** Replication factor. Default: all replicas. */
+  /** The replication factor. By default, every replica stores every key. */
   n?: number;
-  /** Replication factor per region, instead of `n` (Cassandra's NetworkTopologyStrategy). */
+  /**
+   * The replication factor in each region, to be set instead of `n` (Cassandra's
+   * NetworkTopologyStrategy).
+   */
   perRegion?: number;
   hintedHandoff?: boolean;
   hintInterval?: Micros;
-  /** `interval`: send hints only on a timer. `return` (default): also send them as soon as their target is back up. */
+  /**
+   * When hints are sent. With `interval`, they are sent only on a timer. With `return` (the
+   * default), they are also sent as soon as their target replica is back up.
+   */
   handOffAt?: 'return' | 'interval';
   hintWindow?: Micros;
   antiEntropyInterval?: Micros; // 0 disables anti-entropy.
@@ -30,8 +36,9 @@ export interface DynamoScenarioSettings {
   /** A replica that is silent for this long is suspected to be down. */
   suspectAfter?: Micros;
   /**
-   * If true, each peer has a timer of its own, which every message from it restarts, and the peer is suspected when that
-   * timer fires. Otherwise a replica looks for silent peers whenever it sends its heartbeats.
+   * If true, each peer has its own timer, which restarts on every message from that peer. The peer
+   * is suspected when the timer fires. If false, a replica checks for unresponsive peers whenever
+   * it sends its heartbeats.
    */
   suspectByTimer?: boolean;
   heartbeat?: Micros;
@@ -46,11 +53,15 @@ export interface DynamoScenarioSettings {
    * memory (`ClientState.lastTimestampMicros`). A clock that was set back then gives new writes older timestamps.
    */
   volatileTimestamps?: boolean;
-  /** If true, an update of a CRDT reads only its coordinator's replica, as a counter's does in Cassandra. */
+  /**
+   * If true, an update of a CRDT reads only the coordinator's own replica, as a counter update does
+   * in Cassandra.
+   */
   localUpdates?: boolean;
   /**
-   * Who coordinates a request. `any-replica` (default): the replica that the client contacts. `member`: one of the
-   * key's owners. `outside`: the contacted host, which stores no data.
+   * Which replica coordinates a request. With `any-replica` (the default), it is the replica that
+   * the client contacts. With `member`, it is one of the key's owners. With `outside`, it is the
+   * contacted host, which then stores no data.
    */
   coordinator?: 'member' | 'any-replica' | 'outside';
   /**
@@ -61,12 +72,16 @@ export interface DynamoScenarioSettings {
   /** How long a read or a write waits before asking every replica that has not answered. Absent or 0 means never. */
   hedgeAfter?: Micros;
   /**
-   * Which replicas to contact. `all`: every live one. `quorum`: just enough, nearest first. `random-quorum`: just
-   * enough, drawn per operation. Default: `quorum` for reads, `all` for writes.
+   * Which replicas to contact. `all` contacts every live replica. `quorum` contacts just enough
+   * replicas, nearest first. `random-quorum` contacts just enough, chosen at random for each
+   * operation. The default is `quorum` for reads and `all` for writes.
    */
   readFanout?: 'all' | 'quorum' | 'random-quorum';
   writeFanout?: 'all' | 'quorum' | 'random-quorum';
-  /** `batch` (default): sync before acknowledging. `periodic`: a crash may lose acknowledged writes. */
+  /**
+   * When the commit log is synced. With `batch` (the default), a write is synced before it is
+   * acknowledged. With `periodic`, it is synced later, so a crash may lose acknowledged writes.
+   */
   commitLog?: 'batch' | 'periodic';
   /** Sync interval of a periodic commit log. */
   commitLogInterval?: Micros; // Default: 10 s, as in Cassandra.
@@ -77,11 +92,20 @@ export interface DynamoScenarioSettings {
   reportsStaleness?: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Absent means no limit. */
   maxAge?: Micros;
-  /** Paxos: a proposer that loses waits a random time up to this. Absent: exponential backoff, in round trips. */
+  /**
+   * The longest time that a Paxos proposer waits after losing to a higher ballot. The actual wait
+   * is random. If this is absent, the backoff is exponential, and measured in round trips.
+   */
   contentionBackoff?: Micros;
-  /** Paxos: no new ballot is tried this long after the request arrived. Absent: only `writeTimeout` ends it. */
+  /**
+   * The time after a request's arrival beyond which Paxos tries no new ballot. If this is absent,
+   * Paxos keeps trying until `writeTimeout`.
+   */
   contentionTimeout?: Micros;
-  /** Paxos: if only a minority accepts its proposal, the coordinator tries again (default) or answers `unknown`. */
+  /**
+   * What a Paxos coordinator does if only a minority accepts its proposal: it tries again (the
+   * default), or answers `unknown`.
+   */
   partialAccept?: 'retry' | 'unknown';
   bug?: DynamoBug;
 }
@@ -126,8 +150,11 @@ export const dynamoSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
 
-/** The staleness settings (`reportsStaleness`, `maxAge`) work only if every host stores every key. Rejects them otherwise. */
-function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
+/**
+ * Rejects the staleness settings (`reportsStaleness`, `maxAge`) unless every host stores every key,
+ * which they require.
+ */
+function checkStalenessSettings({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
   const { reportsStaleness, maxAge, n, perRegion, coordinator } =
     settings as DynamoScenarioSettings;
   const boundSetting =
@@ -163,7 +190,7 @@ export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailu
     perRegion === undefined ? (n ?? regions.length) : perRegion * hostsPerRegion(regions).size;
   if (replicaCount > regions.length)
     return tooMany(`${path}.dynamo.n`, replicaCount, regions.length);
-  const aged = checkAges(setup, path);
+  const aged = checkStalenessSettings(setup, path);
   if (aged) return aged;
   for (const field of ['read', 'write'] as const) {
     const level = setup[field];

@@ -1,7 +1,10 @@
 /**
- * Speculative retry, as in Cassandra: a coordinator asks one more replica after a fixed delay or a percentile of
- * its recent read latency. Simplifications: the percentile covers recent answered reads of all keys. Cassandra has
- * a histogram per table that decays by half in a minute and includes timeouts, and it exempts EACH_QUORUM.
+ * Implements speculative retry, as in Cassandra. If a read is slow, the coordinator asks one more
+ * replica, after either a fixed delay or a percentile of its recent read latencies.
+ *
+ * As a simplification, the percentile is taken over the recent answered reads of all keys.
+ * Cassandra instead keeps a histogram for each table, which includes timeouts and decays by half
+ * each minute. Cassandra also never speculates at EACH_QUORUM.
  */
 import type { Micros, OperationId } from '../../model.ts';
 import { shortage } from './levels.ts';
@@ -10,9 +13,12 @@ import { repair } from './read-repair.ts';
 import { isOwner } from './store.ts';
 import type { Coordination, DynamoConfig, ReadTimes, DynamoStep } from './types.ts';
 
-const RECENT = 1000;
+const LATENCY_SAMPLES = 1000;
 
-/** Initial read statistics. The speculation delay starts at half the read timeout, as in Cassandra. */
+/**
+ * Returns the initial read statistics. The speculation delay starts at half the read timeout, as in
+ * Cassandra.
+ */
 export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
   recentLatencies: [],
   count: 0,
@@ -29,7 +35,7 @@ export function readIsAnswered(step: DynamoStep, operation: OperationId, since: 
   out.cancelTimer(`operation/${operation}/more`);
   if (typeof config.speculativeRetry === 'number') return;
   const { readTimes } = state;
-  readTimes.recentLatencies[readTimes.count % RECENT] = monotonicNow - since;
+  readTimes.recentLatencies[readTimes.count % LATENCY_SAMPLES] = monotonicNow - since;
   readTimes.count += 1;
 }
 
@@ -39,8 +45,8 @@ export function armSpeculation(step: DynamoStep, operation: OperationId): void {
 }
 
 /**
- * How long, in µs, a read waits before asking an extra replica (speculative retry); 0 means never. A percentile-based
- * delay is recomputed once per read timeout, as in Cassandra.
+ * Returns how long, in µs, a read waits before asking an extra replica, or 0 if it never asks. A
+ * delay that is based on a percentile is recomputed once per read timeout, as in Cassandra.
  */
 function speculationDelay({ state, config, monotonicNow }: DynamoStep): Micros {
   const { speculativeRetry, readTimeout } = config;

@@ -1,6 +1,12 @@
 /**
- * Computes from heartbeats how stale a replica can be. Tolerates clock skew but not drift. Assumes that every replica
- * stores all keys, loses no acknowledged write and tracks who has received its writes.
+ * Computes an upper bound on how stale a replica's data can be.
+ *
+ * Each replica tracks which of its writes each peer has not yet acknowledged. In every heartbeat,
+ * it sends the peer a time up to which that peer has all of its writes. A replica's staleness is
+ * the age of the oldest such time that it has from its peers.
+ *
+ * The bound tolerates clock skew but not clock drift. It assumes that every replica stores all
+ * keys, and that no replica loses an acknowledged write.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { supersedes } from './store.ts';
@@ -24,8 +30,8 @@ export function trackUndelivered(
   createdAt = monotonicNow,
 ): void {
   if (!tracksStaleness(config)) return;
-  const debts = state.peers.map((owner): UndeliveredVersion => ({ owner, version, createdAt }));
-  state.undelivered = [...state.undelivered, ...debts];
+  const entries = state.peers.map((owner): UndeliveredVersion => ({ owner, version, createdAt }));
+  state.undelivered = [...state.undelivered, ...entries];
 }
 
 /** Records that `owner` has this version or a descendant of it. */
@@ -36,21 +42,21 @@ export function markDelivered(
 ): void {
   if (state.undelivered.length === 0) return;
   state.undelivered = state.undelivered.filter(
-    (debt) =>
-      debt.owner !== owner ||
-      debt.version.key !== version.key ||
-      supersedes(debt.version, version, config),
+    (entry) =>
+      entry.owner !== owner ||
+      entry.version.key !== version.key ||
+      supersedes(entry.version, version, config),
   );
 }
 
 export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void {
   if (state.undelivered.length > 0)
-    state.undelivered = state.undelivered.filter((debt) => debt.owner !== owner);
+    state.undelivered = state.undelivered.filter((entry) => entry.owner !== owner);
 }
 
 /**
- * Returns a time T, on `peer`'s clock, such that `peer` has all writes that this replica made before T. Null if
- * unknown.
+ * Returns a time T, on `peer`'s clock, such that `peer` has all writes that this replica made
+ * before T. Returns null if no such time is known.
  */
 export function upToFor(
   { state, monotonicNow, config }: DynamoStep,
@@ -60,8 +66,8 @@ export function upToFor(
   if (heartbeatSentAt === null) return null;
   const isForgotten = config.bug === 'debts-not-counted';
   const since = state.undelivered.reduce(
-    (least, debt) =>
-      debt.owner === peer && !isForgotten ? Math.min(least, debt.createdAt) : least,
+    (least, entry) =>
+      entry.owner === peer && !isForgotten ? Math.min(least, entry.createdAt) : least,
     monotonicNow,
   );
   // Convert `since` to the peer's clock. The conversion ignores network delay, so the result may be too early but never
@@ -70,14 +76,16 @@ export function upToFor(
 }
 
 /**
- * Records that this replica has all writes that replica `from` made up to time `upTo`. Ignores an earlier time than the
- * one already recorded.
+ * Records that this replica has all writes that replica `from` made up to time `upTo`. A time
+ * earlier than the recorded time is ignored.
  */
 export function recordUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
   state.receivedUpTo[from] = Math.max(state.receivedUpTo[from]!, upTo);
 }
 
-/** Upper bound on the staleness of this replica's data; Infinity if unknown. */
+/**
+ * Returns an upper bound on the staleness of this replica's data, or Infinity if no bound is known.
+ */
 export function ageHere({
   state,
   monotonicNow,

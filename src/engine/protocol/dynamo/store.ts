@@ -1,3 +1,8 @@
+/**
+ * A Dynamo replica's local storage: the versions of the keys that it owns, the hints that it keeps
+ * for other replicas, and the journal records from which both are rebuilt after a crash.
+ */
+
 import { FIRST_STAMP, compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, dominates, joinVectors } from '../../causality/version-vector.ts';
 import { INITIAL, appended } from '../../model.ts';
@@ -33,7 +38,10 @@ export function initialVersion(config: DynamoConfig, key: Key): DynamoVersion {
   return { ...first, value: { ...value, mark }, merged };
 }
 
-/** True if `a` beats `b` under last-write-wins. For a CRDT, true if `a` has a change that `b` lacks. */
+/**
+ * Returns true if `a` beats `b` under last-write-wins. For a CRDT, returns true if `a` has a change
+ * that `b` lacks.
+ */
 export function supersedes(a: DynamoVersion, b: DynamoVersion, config: DynamoConfig): boolean {
   if (merges(a) && merges(b)) return hasMore(a, b);
   const order = compareVersions(a, b);
@@ -52,7 +60,10 @@ export function stored(state: DynamoState, config: DynamoConfig, key: Key): Dyna
   return state.store.get(key) ?? initialVersion(config, key);
 }
 
-/** The version that a read gets from this replica. A replica that does not own the key also checks its hints. */
+/**
+ * Returns the version that a read gets from this replica. A replica that does not own the key also
+ * checks its hints.
+ */
 export function readable(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
   const own = stored(state, config, key);
   if (isOwner(state, key, state.self)) return own;
@@ -60,15 +71,18 @@ export function readable(state: DynamoState, config: DynamoConfig, key: Key): Dy
   return newestOf([own, ...hinted.map(({ version }) => version)], config);
 }
 
-/** Merges a version into the local store. Idempotent. `blindly` overwrites even a newer version. */
-export function apply(step: DynamoStep, version: DynamoVersion, blindly = false): void {
+/**
+ * Merges a version into the local store. Applying the same version again has no effect. If
+ * `overwritesNewer` is true, the version replaces even a newer version.
+ */
+export function apply(step: DynamoStep, version: DynamoVersion, overwritesNewer = false): void {
   const { state, config, out } = step;
   const { key } = version;
   const current = stored(state, config, key);
   if (merges(current) && merges(version))
     return storeJoined(step, joinVersions(current, version, config));
   if (compareVersions(current, version) === 0) return;
-  const wins = blindly || supersedes(version, current, config);
+  const wins = overwritesNewer || supersedes(version, current, config);
   const winner = wins ? version : current;
   const dropped = wins ? current : version;
   const knew = recordSeen(state, version);
@@ -102,7 +116,10 @@ function storeJoined(step: DynamoStep, version: DynamoVersion): void {
   out.persist(appliedRecord(version));
 }
 
-/** Applies the injected bug `tombstone-dropped`, if on: a delete loses its timestamp, so an old value can reappear. */
+/**
+ * Applies the injected bug `tombstone-dropped`, if it is on. The bug removes a delete's timestamp,
+ * so an old value can reappear.
+ */
 function withTombstoneBug(version: DynamoVersion, { bug }: DynamoConfig): DynamoVersion {
   const dropped = bug === 'tombstone-dropped' && version.value.data === null;
   return dropped ? { ...version, stamp: FIRST_STAMP } : version;
@@ -164,7 +181,10 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
   }
 }
 
-/** While a clock reads less than zero, timestamps count up from 1 µs, and stay below this. */
+/**
+ * While a skewed clock reads less than zero, timestamps count up from 1 µs instead. A timestamp
+ * below this limit is assumed to come from that counter.
+ */
 const MAX_COUNTED_STAMP = 1000;
 
 /** Merges `version` into the key's version vector. Returns true if the vector already included it. */
@@ -173,9 +193,10 @@ function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const context = state.contexts.get(key) ?? NO_HISTORY;
   const all = joinVectors(context, vector);
   if (all !== context) state.contexts.set(key, all);
-  // Keep `lastStamp` at or above every timestamp that this replica has issued, so that none is reused after a crash.
-  // Volatile timestamps are forgotten, except the counter that stands in for a clock before time zero: in a real system
-  // those writes would still be ordered by the clock.
+  // Keep `lastStamp` at or above every timestamp that this replica has issued, so that none is
+  // reused after a crash. With `volatileTimestamps`, a crash is meant to forget them. Even then,
+  // restore the small counter values that were used while the clock read less than zero, because a
+  // real clock would still have ordered those writes.
   const issued = vector[state.self] ?? 0;
   if (!state.placementConfig.volatileTimestamps || issued < MAX_COUNTED_STAMP)
     state.lastStamp = Math.max(state.lastStamp, issued);

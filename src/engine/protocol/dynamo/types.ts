@@ -24,7 +24,7 @@ import type { Ring } from './ring.ts';
 /** A percentile in Cassandra's notation, "50p" to "99.9p". */
 export type Percentile = `${number}p`;
 
-/** Which replicas to contact: all live ones, the nearest quorum, or a random quorum. */
+/** Which replicas to contact: all live replicas, the nearest quorum, or a random quorum. */
 type Fanout = 'all' | 'quorum' | 'random-quorum';
 
 export interface DynamoConfig {
@@ -33,20 +33,32 @@ export interface DynamoConfig {
   readonly regions: readonly string[];
   readonly read: ConsistencyLevel;
   readonly write: ConsistencyLevel;
-  /** `strict`: only a key's owners count. `sloppy`: the first n live replicas count (Dynamo §4.6). */
+  /**
+   * Which replicas count towards a quorum. With `strict`, only the key's owners count. With
+   * `sloppy`, the first n live replicas on the ring count (Dynamo §4.6).
+   */
   readonly quorum: 'strict' | 'sloppy';
   readonly readRepair: 'off' | 'async' | 'blocking';
   /** Replication factor. */
   readonly n: number;
-  /** Replication factor per region, overriding `n`. Null to ignore regions. */
+  /**
+   * The replication factor in each region, which overrides `n`. If it is null, placement ignores
+   * regions.
+   */
   readonly perRegion: number | null;
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
   readonly hintedHandoff: boolean;
   readonly hintInterval: Micros;
-  /** When hints are sent. `interval`: only periodically. `return`: also as soon as their target replica is back. */
+  /**
+   * When hints are sent. With `interval`, they are sent only periodically. With `return`, they are
+   * also sent as soon as their target replica is back.
+   */
   readonly handOffAt: 'return' | 'interval';
-  /** No new hints are stored for an owner that has been down longer than this. Existing ones stay. */
+  /**
+   * No new hints are stored for an owner that has been down for longer than this. Its existing
+   * hints are kept.
+   */
   readonly hintWindow: Micros;
   /** Interval between Merkle tree comparisons with the next peer; 0 disables them. */
   readonly antiEntropyInterval: Micros;
@@ -56,17 +68,24 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * How writes are timestamped. `coordinator`: later than any timestamp that the coordinator stores for the key.
-   * `client`: from the coordinator's clock alone, with ties broken by client id.
+   * How writes are timestamped. With `coordinator`, the timestamp is later than any that the
+   * coordinator stores for the key. With `client`, it comes from the coordinator's clock alone, and
+   * ties are broken by client id.
    */
   readonly timestampSource: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
   readonly rawTimestamps: boolean;
-  /** See `DynamoScenarioSettings` for these three. */
+  /**
+   * If true, a restart forgets the last timestamp that the replica issued. `DynamoScenarioSettings`
+   * describes this setting and the next two in detail.
+   */
   readonly volatileTimestamps?: boolean;
   readonly suspectByTimer?: boolean;
   readonly localUpdates?: boolean;
-  /** How Paxos handles contention; see `DynamoScenarioSettings`. */
+  /**
+   * The longest backoff of a Paxos proposer. `DynamoScenarioSettings` describes this setting and
+   * the next two, which also control how Paxos handles contention.
+   */
   readonly contentionBackoff?: Micros;
   readonly contentionTimeout?: Micros;
   readonly partialAccept?: 'retry' | 'unknown';
@@ -85,7 +104,10 @@ export interface DynamoConfig {
   readonly speculativeRetry: Micros | Percentile;
   /** When a slow read or write asks every replica that has not answered. 0 means never. */
   readonly hedgeAfter: Micros;
-  /** `batch`: sync to disk before acknowledging. `periodic`: sync later. */
+  /**
+   * When the commit log is synced to disk: before a write is acknowledged (`batch`), or later
+   * (`periodic`).
+   */
   readonly commitLog: 'batch' | 'periodic';
   /** If true, replies state an upper bound on their staleness. */
   readonly reportsStaleness: boolean;
@@ -94,7 +116,10 @@ export interface DynamoConfig {
   readonly bug?: DynamoBug;
 }
 
-/** The injectable bugs. Tests enable them one at a time and must detect each. */
+/**
+ * The bugs that can be deliberately injected into Dynamo. Tests enable them one at a time, and must
+ * detect each of them.
+ */
 export const DYNAMO_BUGS = [
   'hints-count-towards-quorum',
   'ack-before-apply',
@@ -142,8 +167,8 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * The highest write id stored as a hint so far, per target replica and client. A hint with a higher id cannot be a
-   * duplicate, so adding it needs no search.
+   * The highest write id stored as a hint so far, for each target replica and client. A hint with a
+   * higher id cannot be a duplicate, so adding it needs no search.
    */
   readonly highestHintedIds: Map<ClientId, VersionId>[];
 }
@@ -218,7 +243,10 @@ export type DynamoRecord =
       readonly ids: readonly number[];
     };
 
-/** Fires when the peer with this id has been silent for too long. */
+/**
+ * The name of the timer that fires when nothing has arrived from the peer with this id for too
+ * long.
+ */
 export type SuspectTimer = `suspect:${ReplicaId}`;
 
 export type DynamoTimer =
@@ -280,7 +308,10 @@ export interface Write {
   readonly required: Requirement;
 }
 
-/** An operation that this replica is coordinating. Immutable, so clones share it. */
+/**
+ * The state of an operation that this replica is coordinating. It is immutable, so clones of the
+ * replica share it.
+ */
 export type Coordination =
   | {
       readonly kind: 'reading';
@@ -317,7 +348,7 @@ export type Coordination =
       readonly hasReplied: boolean;
     };
 
-/** Round-trip measurements for one peer, from heartbeats. Immutable. */
+/** The round-trip measurements for one peer, taken from heartbeats. The object is immutable. */
 export interface PeerRoute {
   /**
    * `heartbeatSentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived.
@@ -352,7 +383,10 @@ export interface DynamoState {
   readonly contexts: Map<Key, VersionVector>;
   /** Hints for other replicas, stored apart from `store` (Dynamo §4.6). */
   readonly hints: HintStore;
-  /** Versions that a peer may still lack. Tracked only under bounded staleness. Never mutated in place. */
+  /**
+   * The versions that a peer may still lack. They are tracked only if staleness is bounded or
+   * reported. The array is replaced and never mutated.
+   */
   undelivered: readonly UndeliveredVersion[];
   /** For each key, the version that each replica is known to hold. Tracked only for data types that need it. */
   readonly knownPeerVersions: Map<Key, readonly (DynamoVersion | null)[]>;
@@ -370,7 +404,10 @@ export interface DynamoState {
   /** For each forwarded request coordinated here, the replica that forwarded it. */
   readonly passedOnBy: Map<OperationId, ReplicaId>;
   lastStamp: Micros;
-  /** The latest timestamp that was raised above a known version. Only the caption reads it. */
+  /**
+   * The latest timestamp that was set ahead of the clock, to make a write newer than a known
+   * version. It is used only for the explanation that the page shows.
+   */
   raisedStamp: Micros;
   readonly heardAt: Micros[];
   readonly suspected: Set<ReplicaId>;
@@ -396,6 +433,7 @@ export interface DynamoTypes {
   Note: DynamoNote;
 }
 
+/** Everything that a Dynamo replica needs while it handles one input. */
 export interface DynamoStep {
   readonly state: DynamoState;
   readonly config: DynamoConfig;

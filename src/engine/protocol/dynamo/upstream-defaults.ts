@@ -110,7 +110,8 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { hintInterval: 10_000_000, handOffAt: 'interval' } },
   },
   {
-    // A proposer that loses sleeps for `nextInt(100)` ms, however often it has lost (StorageProxy.doPaxos).
+    // In Cassandra, a Paxos proposer that loses sleeps for `nextInt(100)` ms, however often it has
+    // lost (StorageProxy.doPaxos).
     id: 'backoff',
     modes: ['ap', 'tunable'],
     whose: 'cassandra',
@@ -126,7 +127,8 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: forPaxos({ contentionTimeout: 1_000_000 }),
   },
   {
-    // StorageProxy.proposePaxos throws CasWriteUnknownResultException unless every acceptor has refused.
+    // Cassandra reports an unknown outcome for a failed proposal unless every acceptor has refused
+    // it (StorageProxy.proposePaxos throws CasWriteUnknownResultException).
     id: 'partialAccept',
     modes: ['ap', 'tunable'],
     whose: 'cassandra',
@@ -147,8 +149,9 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
 const USUAL_REPLICATION = 3;
 
 /**
- * Returns settings that store each key on three replicas, in total or per region. Null if three are too few: staleness
- * tracking needs a copy on every host, or a configured quorum is larger.
+ * Returns settings that store each key on three replicas, in total or in each region. Returns null
+ * if that would be too few, because staleness tracking needs a copy on every host or because a
+ * configured quorum is larger.
  */
 function threeReplicas(
   setup: ProtocolSetup,
@@ -165,10 +168,10 @@ function threeReplicas(
   const regions = [...hostsPerRegion(storing).values()];
   const wanted =
     where === 'in all' ? Math.ceil(USUAL_REPLICATION / regions.length) : USUAL_REPLICATION;
-  const each = Math.min(wanted, ...regions);
+  const replicasPerRegion = Math.min(wanted, ...regions);
   const asked = [setup.read, setup.write].map((level) =>
     typeof level === 'number' ? level : USUAL_REPLICATION,
   );
-  if (each * regions.length < Math.max(...asked)) return null;
-  return regions.length === 1 ? { n: each } : { perRegion: each };
+  if (replicasPerRegion * regions.length < Math.max(...asked)) return null;
+  return regions.length === 1 ? { n: replicasPerRegion } : { perRegion: replicasPerRegion };
 }

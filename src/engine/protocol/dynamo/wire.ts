@@ -1,3 +1,8 @@
+/**
+ * Describes Dynamo's messages to the kernel: their size, class and processing time, and the
+ * operations and versions that they concern.
+ */
+
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
 import { isPaxosMessage } from './paxos/types.ts';
 import { PAXOS_CLASSES, isStoredByReceiver, paxosVersionsIn, paxosWords } from './paxos/wire.ts';
@@ -47,12 +52,18 @@ export function messageClass(message: DynamoMessage): MessageClass {
   }
 }
 
-/** A message's processing time. Heartbeats skip the host's queue, or load alone would look like a failure. */
+/**
+ * Returns a message's processing time. Heartbeats skip the host's queue, because otherwise high
+ * load alone would look like a failure.
+ */
 export function serviceMicros(message: DynamoMessage, unit: Micros): Micros {
   return message.kind === 'heartbeat' ? 0 : unit;
 }
 
-/** The reply to a forwarded request that found the queue full. The request never ran, so it definitely failed. */
+/**
+ * Returns the reply to a forwarded request that was rejected by a full queue, or null for any other
+ * message. The request never ran, so it definitely failed.
+ */
 export function refusal(message: DynamoMessage): DynamoMessage | null {
   if (message.kind !== 'pass-on') return null;
   const reply = { outcome: 'failed', why: 'overload', answeredBy: [] } as const;
@@ -60,13 +71,16 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
 }
 
 /**
- * True for messages that the network must not duplicate: a forwarded request and its reply. A duplicated request could
- * be both refused and executed.
+ * Returns true for the messages that the network must not duplicate: a forwarded request and its
+ * reply. A duplicated request could be both refused and executed.
  */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 
-/** The ids of the versions in `message` that its receiver may store. Empty for a read reply, which is not stored. */
+/**
+ * Returns the ids of the versions in `message` that its receiver may store. The list is empty for a
+ * read reply, whose version is not stored.
+ */
 export function carries(message: DynamoMessage): readonly VersionId[] {
   const { kind } = message;
   if (kind === 'copy') return [message.version.value.id];
@@ -103,7 +117,10 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/** Lists a message's numeric fields, as a fast path for trace hashing. Null if there is no fast path. */
+/**
+ * Lists a message's numeric fields, to speed up trace hashing. Returns null if the hasher must scan
+ * the message itself.
+ */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   const { kind } = message;
   if (kind === 'heartbeat') {

@@ -12,7 +12,10 @@ export type NakamotoMessage =
 
 export type NakamotoNote =
   | { readonly kind: 'block-mined'; readonly height: number; readonly requests: number }
-  /** Reorg: the replica discarded its last `discarded` blocks and switched to a chain of this `height`. */
+  /**
+   * The chain was reorganized: the replica discarded its last `discarded` blocks, and switched to a
+   * chain of this `height`.
+   */
   | { readonly kind: 'block-reorg'; readonly height: number; readonly discarded: number }
   /** The block at `height`, which holds the request, has enough confirmations. */
   | { readonly kind: 'block-confirmed'; readonly height: number; readonly id: OperationId }

@@ -1,7 +1,12 @@
 /**
- * Longest-chain consensus, following section 5 of Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System" (2008).
- * Numbered comments quote the paper's steps. Proof of work is a timer with an exponential delay, and every miner is
- * honest.
+ * Implements longest-chain consensus, following section 5 of Nakamoto, "Bitcoin: A Peer-to-Peer
+ * Electronic Cash System" (2008). The comments that mention a step quote that section.
+ *
+ * Every replica collects requests in its mempool and mines blocks on top of the longest chain that
+ * it knows. Proof of work is modelled as a timer with an exponential delay, and every miner is
+ * honest. A write is answered once its block has enough confirmations. This is never final: after a
+ * partition, a longer chain can replace confirmed blocks, whose requests then return to the
+ * mempool.
  */
 import type {
   Branches,
@@ -68,7 +73,10 @@ export interface Types {
 
 const tipOf = ({ chain }: NakamotoState): Applied => chain.at(-1)!;
 
-/** The newest block with enough confirmations. A block is its own first confirmation. */
+/**
+ * Returns the newest block that has enough confirmations, with the balances after it. A block
+ * counts as its own first confirmation.
+ */
 export const confirmedIn = ({ chain, config }: NakamotoState): Applied =>
   chain[Math.max(0, chain.length - config.confirmations)]!;
 
@@ -80,13 +88,16 @@ function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, ou
 }
 
 /**
- * Starts mining (Bitcoin paper, step 3). Mining is memoryless, so the timer need not restart when the chain's tip
- * changes.
+ * Starts mining (Bitcoin paper, step 3). Mining is memoryless, so the timer need not restart when
+ * the chain's tip changes.
  */
-const work = ({ config }: NakamotoState, out: Out<Types>): void =>
+const startMining = ({ config }: NakamotoState, out: Out<Types>): void =>
   out.setTimer('mine', 1, LIMITS.duration, config.ownBlockInterval);
 
-/** Bitcoin paper, step 2: "Each node collects new transactions into a block." Double spends are left out. */
+/**
+ * Mines a block from the mempool, leaving out double spends. This is step 2 of the Bitcoin paper:
+ * "Each node collects new transactions into a block."
+ */
 function mine(state: NakamotoState, out: Out<Types>): void {
   const { wallets } = state.config;
   const tip = tipOf(state);
@@ -214,7 +225,10 @@ function announce(state: NakamotoState, out: Out<Types>): void {
   broadcast(state, { kind: 'tip', height: state.chain.length - 1, requests }, out);
 }
 
-/** Takes over a peer's pending payments. Double spends stay out, or peers would hand them back and forth for ever. */
+/**
+ * Adds a peer's pending payments to the mempool. Double spends are left out, because peers would
+ * otherwise relay them back and forth forever.
+ */
 function acceptRelayed(state: NakamotoState, requests: readonly Request[]): void {
   const { includedRequests, mempool } = state;
   for (const request of requests) {
@@ -269,7 +283,7 @@ function step(state: NakamotoState, input: Input<Types>, config: NakamotoConfig,
   if (input.kind === 'deliver') deliver(state, input.from, input.message, out);
   const timer = input.kind === 'timeout' && input.timer;
   if (timer === 'mine') mine(state, out);
-  if (timer === 'mine' || input.kind === 'started') work(state, out);
+  if (timer === 'mine' || input.kind === 'started') startMining(state, out);
   if (timer === 'announce') announce(state, out);
   if (timer === 'announce' || input.kind === 'started')
     out.setTimer('announce', config.heartbeat, config.heartbeat);
@@ -285,7 +299,10 @@ const CLASSES: Readonly<Record<NakamotoMessage['kind'], MessageClass>> = {
 const carries = (message: NakamotoMessage): OperationId[] =>
   message.kind === 'blocks' ? requestIdsIn(message.blocks) : [];
 
-/** The longest chain in a crashed replica's journal. On a tie, the one received first. */
+/**
+ * Returns the longest chain in a crashed replica's journal. If several are equally long, returns
+ * the chain that was received first.
+ */
 function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
   const blocks = new Map(
     journal.flatMap((record) => record.blocks).map((block) => [block.id, block]),
@@ -320,7 +337,8 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop unaffordable payments after each replayed record. Otherwise a later deposit could revive a refused one.
+      // Drop unaffordable payments after each replayed record. Otherwise a later deposit could
+      // revive a payment that was already refused.
       dropConflicts(state);
     }
     return state;

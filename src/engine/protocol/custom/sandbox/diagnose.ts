@@ -1,4 +1,7 @@
-/** Names the cause and line of what the user's code threw. */
+/**
+ * Turns an exception from the user's protocol code into a `ProtocolProblem`, and finds the source
+ * line that caused it.
+ */
 import { PROTOCOL_LIMITS } from '../limits.ts';
 import type { ProtocolProblem } from '../problem.ts';
 
@@ -16,7 +19,7 @@ export const MEMORY: ProtocolProblem = {
   limit: PROTOCOL_LIMITS.memoryMegabytes,
 };
 
-/** Globals that people expect from a browser or from Node. */
+/** Matches the error for a global that exists in browsers or in Node, but not in the sandbox. */
 const UNAVAILABLE =
   /^'?(Date|performance|set(?:Timeout|Interval)|Promise|fetch|XMLHttpRequest|WebSocket|(?:local|session)Storage|indexedDB|window|document|process|require|eval|Function)'? is not defined/;
 const FROZEN = /is read-only|is not extensible|could not delete property/;
@@ -27,14 +30,17 @@ interface Thrown {
   readonly stack?: unknown;
 }
 
-/** The source's lines in a stack trace, innermost first. */
+/** Returns the line numbers of the user's source that appear in a stack trace, innermost first. */
 export const linesOnStack = (stack: string): number[] =>
   Array.from(stack.matchAll(/protocol\.js:(\d+)/g), ([, line]) => Number(line));
 
 export const lineOfThrown = (thrown: unknown): number | undefined =>
   linesOnStack(String((thrown as Thrown | null)?.stack))[0];
 
-/** QuickJS words an assignment to a `const` like one to a frozen property. */
+/**
+ * Returns true if a "read-only" error comes from assigning to a `const`. QuickJS uses the same
+ * message for assigning to a frozen property, so the source is searched to tell the two apart.
+ */
 function assignsConstant(message: string, source: string): boolean {
   const name = /^'([a-z_]\w*)' is read-only/i.exec(message)?.[1];
   if (name === undefined) return false;
@@ -45,7 +51,8 @@ function assignsConstant(message: string, source: string): boolean {
 }
 
 export function diagnose(thrown: unknown, source: string): ProtocolProblem {
-  // With no memory left for an error object, QuickJS throws null, or cannot describe what it threw.
+  // Report a lack of memory. With no memory left for an error object, QuickJS throws null, or
+  // cannot describe what it threw.
   if (thrown === null || thrown === '') return MEMORY;
   const { name, message } = (thrown ?? {}) as Thrown;
   if (typeof message !== 'string' || typeof name !== 'string')
@@ -63,7 +70,11 @@ export function diagnose(thrown: unknown, source: string): ProtocolProblem {
   return { cause: 'exception', detail: `${name}: ${message}` };
 }
 
-/** State is converted after its handler has returned, so the line that set a field is found by the field's name. */
+/**
+ * Guesses the source line that set `field`, a part of the state that cannot be stored as JSON.
+ * There is no stack trace, because the state is converted after the handler has returned. So the
+ * code is searched for an assignment to the field's name, preferably at or after `handlerLine`.
+ */
 export function lineOfField(field: string, code: string, handlerLine = 1): number | undefined {
   const lines = code.split('\n').map((line) => line.replace(/\/\/.*/, ''));
   for (const name of field

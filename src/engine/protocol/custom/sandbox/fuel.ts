@@ -1,4 +1,13 @@
 /**
+ * Stops a user's protocol that runs for too long inside a built-in function. QuickJS cannot
+ * interrupt its built-in functions, and a timer cannot interrupt a running thread.
+ *
+ * So this module rewrites the interpreter's WebAssembly binary. It adds a global counter, the fuel,
+ * which every loop iteration and every bulk memory copy decreases. The code traps when the counter
+ * goes below zero. For the binary encodings, see the WebAssembly Core Specification 2.0, chapter 5.
+ */
+
+/**
  * The watchdog. QuickJS cannot interrupt its built-in functions, and a timer cannot interrupt a thread, so the
  * interpreter's WebAssembly is rewritten to burn fuel in every loop and bulk copy, and to trap when none is left.
  * Encodings: WebAssembly Core Specification 2.0, chapter 5.
@@ -28,21 +37,34 @@ const I32 = 0x7f;
 const MUTABLE = 1;
 const NO_RESULT = 0x40;
 const GLOBAL_EXPORT = 3;
-/** The module's only global is its stack pointer. The other two are added. */
+/**
+ * The indices of the WebAssembly globals. The original module has only the stack pointer, and the
+ * rewrite adds `FUEL` and `BYTE_COUNT`.
+ */
 const STACK_POINTER = 0;
 const FUEL = 1;
 const BYTE_COUNT = 2;
 const PREAMBLE_BYTES = 8;
-/** For the module's start function. This value is encoded alike, signed or not. */
+/**
+ * The initial fuel, which the module's start function uses. This value has the same signed and
+ * unsigned LEB128 encoding, so `leb128` can encode it.
+ */
 const START_FUEL = 2 ** 24;
 
+/**
+ * Returns instructions that subtract from the fuel and trap if it is used up. `amount` holds the
+ * instructions that push the amount to subtract.
+ */
 const burn = (...amount: number[]): number[] =>
   [
     [OP.globalGet, FUEL, ...amount, OP.subtract, OP.globalSet, FUEL],
     [OP.globalGet, FUEL, OP.const, 0, OP.lessThan, OP.if, NO_RESULT, OP.unreachable, OP.end],
   ].flat();
 const PER_ITERATION = burn(OP.const, 1);
-/** One unit for 16 bytes. The byte count is on top of the stack, and is put back. */
+/**
+ * The instructions inserted before a bulk copy or fill, which charge one unit of fuel for every 16
+ * bytes. They take the byte count from the top of the stack, and then put it back.
+ */
 const PER_COPY = [
   [OP.globalSet, BYTE_COUNT],
   burn(OP.globalGet, BYTE_COUNT, OP.const, 4, OP.shiftRight),
@@ -91,13 +113,18 @@ class Reader {
   }
 }
 
-/** How many integers follow an opcode. Throws on an instruction that a newer build of QuickJS might bring. */
+/**
+ * Returns how many integers follow an opcode. Throws on an unknown opcode, which a newer build of
+ * QuickJS might use.
+ */
 function immediateCount(op: number): number {
-  // Arithmetic; then unreachable, nop, else, end, return, drop and select.
+  // Arithmetic instructions have no immediates, and neither do unreachable, nop, else, end, return,
+  // drop and select.
   if ((op >= 0x45 && op <= 0xc4) || [0, 1, 5, 0x0b, 0x0f, 0x1a, 0x1b].includes(op)) return 0;
-  // Loads and stores.
+  // Loads, stores and indirect calls have two immediates.
   if ((op >= 0x28 && op <= 0x3e) || op === OP.callIndirect) return 2;
-  // Variables, memory size and integer constants; then blocks, branches and call.
+  // Variable accesses, memory size instructions and integer constants have one immediate, as do
+  // blocks, branches and calls.
   if ((op >= 0x20 && op <= 0x42) || [2, 3, 4, 0x0c, 0x0d, 0x10].includes(op)) return 1;
   throw new Error(`unknown WebAssembly opcode ${op}`);
 }
@@ -109,7 +136,7 @@ function meterFunction(body: Reader): Uint8Array {
     parts.push(body.bytes.subarray(copied, at), code);
     copied = at;
   };
-  // The declarations of locals: a count and a type each.
+  // Skip the declarations of locals, each of which is a count and a type.
   body.skipIntegers(2 * body.integer());
   while (body.at < body.bytes.length) {
     const start = body.at;
@@ -158,7 +185,10 @@ export interface MeteredExports {
   readonly stackPointer: { value: number };
 }
 
-/** Returns the module with `MeteredExports` added. */
+/**
+ * Returns a copy of a WebAssembly module that consumes fuel as it runs, and that also exports the
+ * globals in `MeteredExports`.
+ */
 export function withFuel(wasm: Uint8Array): Uint8Array {
   const reader = new Reader(wasm.subarray(PREAMBLE_BYTES));
   const parts: ArrayLike<number>[] = [wasm.subarray(0, PREAMBLE_BYTES)];

@@ -1,4 +1,8 @@
-/** Starts QuickJS with a fixed memory and with fuel. Its own memory limit is not reliable in WebAssembly. */
+/**
+ * Starts the QuickJS interpreter with limits on its work and memory. Work is limited by a counter,
+ * the fuel (see fuel.ts). Memory is limited by giving WebAssembly a fixed size, because QuickJS's
+ * own memory limit is not reliable there.
+ */
 // Every project that compiles this file needs the declarations, and a module cannot import ambient ones.
 // oxlint-disable-next-line typescript/triple-slash-reference
 /// <reference path="./assets.d.ts" />
@@ -9,7 +13,10 @@ import { PROTOCOL_LIMITS } from '../limits.ts';
 import { withFuel } from './fuel.ts';
 import type { MeteredExports } from './fuel.ts';
 
-/** The engine compiles without the types of any host, but every host has these. */
+/**
+ * The engine is compiled without the DOM's or Node's types, so it declares `atob` and `WebAssembly`
+ * itself. Both exist in every runtime.
+ */
 declare const atob: (base64: string) => string;
 declare const WebAssembly: {
   readonly Memory: new (pages: { initial: number; maximum: number }) => { buffer: ArrayBuffer };
@@ -18,12 +25,21 @@ declare const WebAssembly: {
 };
 
 const PAGES_PER_MEGABYTE = 16;
-/** Small enough that QuickJS reports deep recursion, with its line, before the host's own stack overflows. */
+/**
+ * The interpreter's stack size. It is small enough that QuickJS reports deep recursion, with a line
+ * number, before the outer JavaScript engine's stack overflows.
+ */
 const STACK_BYTES = 96 * 1024;
-/** Iterations of the interpreter's own loops in one event: well above what `PROTOCOL_LIMITS.steps` needs. */
+/**
+ * How many iterations the interpreter's own loops may run in one event. This is well above what
+ * `PROTOCOL_LIMITS.steps` steps of the user's code need.
+ */
 const FUEL = 50_000_000;
 
-/** The binary comes as a script, because a worker's content policy forbids it to fetch anything. */
+/**
+ * Loads the interpreter's WebAssembly binary. It is embedded in a script, because the worker's
+ * content security policy forbids fetching anything.
+ */
 async function loadBinary(): Promise<Uint8Array> {
   const { default: dataUrl } = await import('@jitl/quickjs-wasmfile-release-sync/wasm?url&inline');
   const text = atob(dataUrl.slice(dataUrl.indexOf(',') + 1));
@@ -50,10 +66,16 @@ export async function startInterpreter() {
   return {
     context: quickJs.newRuntime({ maxStackSizeBytes: STACK_BYTES }).newContext(),
     refuel,
-    /** The fuel burnt since `refuel`, in steps. Unlike QuickJS's own count, it includes built-in functions. */
+    /**
+     * Returns the fuel used since `refuel`, converted to steps of the user's code. Unlike QuickJS's
+     * own count, this includes work in built-in functions.
+     */
     stepsBurnt: (): number => (1 - meters.fuel.value / FUEL) * PROTOCOL_LIMITS.steps,
     isOutOfFuel: (): boolean => meters.fuel.value < 0,
-    /** Returns a function that puts the interpreter back as it is now, even after a trap. */
+    /**
+     * Saves the interpreter's memory. Returns a function that restores it, which works even after a
+     * trap.
+     */
     checkpoint(): () => void {
       const words = new Int32Array(memory.buffer);
       let used = words.length;

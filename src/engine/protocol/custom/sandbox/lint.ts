@@ -1,8 +1,8 @@
-/** Finds likely mistakes in code that runs all the same. */
+/** Finds likely mistakes in a user's protocol that do not prevent it from running. */
 import type { AnyNode, Program } from 'acorn';
 import type { ProtocolWarning } from '../problem.ts';
 
-/** Every syntax node in `root`, outermost first. */
+/** Returns every syntax node under `root`, including `root`, outermost first. */
 export function nodesIn(root: AnyNode): AnyNode[] {
   const values: object[] = [root];
   for (const value of values)
@@ -21,18 +21,21 @@ function assignedIn(node: AnyNode): AnyNode | undefined {
   return node.type === 'UpdateExpression' ? node.argument : undefined;
 }
 
-/** Each top-level name, with its function, class or value. */
+/** Maps each top-level name to the syntax node of its function, class or value. */
 const definitionsIn = ({ body }: Program) =>
   new Map(
-    body.flatMap((one): [string | undefined, AnyNode][] => {
-      if (one.type === 'FunctionDeclaration' || one.type === 'ClassDeclaration')
-        return [[one.id.name, one]];
-      if (one.type !== 'VariableDeclaration') return [];
-      return one.declarations.flatMap(({ id, init }) => (init ? [[nameOf(id), init]] : []));
+    body.flatMap((statement): [string | undefined, AnyNode][] => {
+      if (statement.type === 'FunctionDeclaration' || statement.type === 'ClassDeclaration')
+        return [[statement.id.name, statement]];
+      if (statement.type !== 'VariableDeclaration') return [];
+      return statement.declarations.flatMap(({ id, init }) => (init ? [[nameOf(id), init]] : []));
     }),
   );
 
-/** `onMessage(node, message)` gets the sender's number as its message. */
+/**
+ * Warns about a handler declared as `onMessage(node, message)`. The second parameter is really the
+ * sender's number, so such a handler would treat that number as the message.
+ */
 function missingSender(handler?: AnyNode): ProtocolWarning[] {
   if (!handler || !('params' in handler) || handler.params.length !== 2) return [];
   const second = handler.params[1]!;
@@ -42,39 +45,45 @@ function missingSender(handler?: AnyNode): ProtocolWarning[] {
       ? second.type === 'ObjectPattern' || second.type === 'ArrayPattern'
       : /^(m|msg|message)$/.test(name) ||
         nodesIn(handler).some(
-          (one) => one.type === 'MemberExpression' && nameOf(one.object) === name,
+          (node) => node.type === 'MemberExpression' && nameOf(node.object) === name,
         );
   return isUsedAsMessage ? [{ kind: 'no-sender', detail: '', line: lineOf(handler) }] : [];
 }
 
-/** Whether what a class or function makes changes a private field or a captured variable, which freezing misses. */
+/**
+ * Returns true if the objects created by a class or factory function change a private field or a
+ * captured variable. Freezing cannot prevent such changes, and they are lost after each event.
+ */
 function hidesState(maker: AnyNode): boolean {
   const nodes = nodesIn(maker);
-  const changedIn = (inner: AnyNode) => nodesIn(inner).flatMap((one) => assignedIn(one) ?? []);
+  const changedIn = (inner: AnyNode) => nodesIn(inner).flatMap((node) => assignedIn(node) ?? []);
   if (maker.type === 'ClassDeclaration' || maker.type === 'ClassExpression')
     return nodes
       .filter((node) => node.type === 'MethodDefinition' && node.kind !== 'constructor')
       .flatMap(changedIn)
-      .some((one) => one.type === 'MemberExpression' && one.property.type === 'PrivateIdentifier');
+      .some((target) => target.type === 'MemberExpression' && target.property.type === 'PrivateIdentifier');
   if (!('params' in maker)) return false;
   const { body, params } = maker;
   const statements = body.type === 'BlockStatement' ? body.body : [];
   const variables = statements.flatMap((statement) =>
     statement.type === 'VariableDeclaration' ? statement.declarations.map(({ id }) => id) : [],
   );
-  const captured = new Set([...params, ...variables].flatMap((one) => nameOf(one) ?? []));
+  const captured = new Set([...params, ...variables].flatMap((pattern) => nameOf(pattern) ?? []));
   const results =
     body.type === 'BlockStatement'
       ? statements.filter(({ type }) => type === 'ReturnStatement')
       : [body];
   return results
     .flatMap(nodesIn)
-    .filter((one) => 'params' in one)
+    .filter((node) => 'params' in node)
     .flatMap(changedIn)
-    .some((one) => one.type === 'Identifier' && captured.has(one.name));
+    .some((target) => target.type === 'Identifier' && captured.has(target.name));
 }
 
-/** `{ ...version, value, time }`, or such an object given straight to `put` or `reply`. */
+/**
+ * Warns about code that builds a version by hand: an object such as `{ ...version, value, time }`,
+ * or `{ ...version, value }` passed directly to `put` or `reply`.
+ */
 function ownVersions(program: Program): ProtocolWarning[] {
   const nodes = nodesIn(program);
   const stored = new Set<AnyNode>(

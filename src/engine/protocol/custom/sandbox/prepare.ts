@@ -1,4 +1,12 @@
-/** Checks a protocol's source without running it, and wraps it as a function that returns its declarations. */
+/**
+ * Prepares a user's protocol for the sandbox, without running it. It parses the source, removes any
+ * TypeScript types, and rejects what the sandbox cannot support: imports, async functions and
+ * top-level variables other than constants. It then wraps the code in a function that returns the
+ * top-level declarations.
+ *
+ * Every transformation keeps the code on its original lines, so that errors are reported with the
+ * user's line numbers.
+ */
 import { parse } from 'acorn';
 import type { Identifier, Pattern, Program } from 'acorn';
 import { ProtocolError } from '../problem.ts';
@@ -6,7 +14,10 @@ import type { ProtocolWarning } from '../problem.ts';
 import { DECLARATION, HANDLERS } from '../types.ts';
 import { lineOf, nodesIn, warningsIn } from './lint.ts';
 
-/** On the source's first line, so that line numbers stay. */
+/**
+ * The directive that is prepended to the source. It has no line break, so that line numbers do not
+ * change.
+ */
 const STRICT = "'use strict';";
 
 const syntaxError = (message: string, line: number): ProtocolError =>
@@ -28,7 +39,10 @@ function parseSource(source: string): Program {
 
 let stripTypes: ((source: string) => string) | undefined;
 
-/** False if the source is not JavaScript, and what removes TypeScript's annotations is not loaded. */
+/**
+ * Returns true if the source can be parsed without loading anything, because it is plain JavaScript
+ * or because the TypeScript parser is already loaded.
+ */
 export function hasParserFor(source: string): boolean {
   try {
     return Boolean(stripTypes ?? parseSource(source));
@@ -41,7 +55,7 @@ export async function loadParserFor(source: string): Promise<void> {
   if (!hasParserFor(source)) ({ stripTypes } = await import('./strip-types.ts'));
 }
 
-/** Source that parses as JavaScript is never transformed. */
+/** Parses the source, removing its TypeScript types only if it does not parse as JavaScript. */
 function asJavaScript(source: string): { readonly text: string; readonly parsed: Program } {
   try {
     return { text: source, parsed: parseSource(source) };
@@ -52,7 +66,11 @@ function asJavaScript(source: string): { readonly text: string; readonly parsed:
   }
 }
 
-/** If the source is in neither language, the parser that read further has found the mistake. */
+/**
+ * Removes the TypeScript types from a source that is not valid JavaScript. If it is not valid
+ * TypeScript either, throws the error of the parser that got further, which is more likely to be
+ * the real mistake.
+ */
 function withoutTypes(source: string, javaScriptError: ProtocolError): string {
   try {
     return stripTypes!(source);
@@ -63,7 +81,10 @@ function withoutTypes(source: string, javaScriptError: ProtocolError): string {
   }
 }
 
-/** A handler must finish within its event, and there are no modules. */
+/**
+ * Throws if the program uses `async`, `import` or an unsupported `export`. A handler must finish
+ * within its event, and the sandbox has no modules.
+ */
 function refuseUnavailable(program: Program): void {
   for (const node of nodesIn(program)) {
     const keyword = 'async' in node && node.async ? 'async' : /^(Im|Ex)port/.exec(node.type)?.[0];
@@ -88,8 +109,9 @@ function namesIn(pattern: Pattern | null): string[] {
 }
 
 /**
- * Blanks out `export`, so that lines and columns stay, and returns the exported names. Released versions refused the
- * keyword, so a declaration that needs it cannot be confused with a helper in older code.
+ * Replaces each `export` keyword with spaces, so that lines and columns do not change, and returns
+ * the exported names. Earlier releases rejected `export`, so an exported `raftState` cannot be
+ * confused with a helper of that name in older code.
  */
 function withoutExports(program: Program, text: string) {
   const exported = new Set<string>();
@@ -101,7 +123,8 @@ function withoutExports(program: Program, text: string) {
     if (statement.type !== 'ExportNamedDeclaration' || statement.source) return [statement];
     const { start, end, declaration, specifiers } = statement;
     const names = specifiers.map(({ local }) => (local as Identifier).name);
-    // Without modules, a second name for a function would mean nothing.
+    // Leave a renaming export (`export { a as b }`) in place, so that it is rejected later. Without
+    // modules, the second name would have no meaning.
     if (specifiers.some((specifier, at) => (specifier.exported as Identifier).name !== names[at]))
       return [statement];
     blank(start, declaration?.start ?? end);
@@ -116,9 +139,9 @@ function withoutExports(program: Program, text: string) {
 
 export interface PreparedSource {
   readonly code: string;
-  /** The line of each top-level declaration. */
+  /** The line number of each top-level declaration, by name. */
   readonly lines: ReadonlyMap<string, number>;
-  /** Whether it exports `raftState`. */
+  /** True if the source exports a `raftState` function. */
   readonly declares: boolean;
   readonly warnings: readonly ProtocolWarning[];
 }

@@ -1,6 +1,11 @@
 /**
- * Runs users' handlers in one QuickJS context. Nothing in it can change between events: the built-ins are frozen, and
- * the source's top level is evaluated anew each time. So all replicas, runs and keyframes can share it.
+ * Runs the handlers of users' protocols in a single QuickJS context.
+ *
+ * Nothing in the context may carry over from one event to the next: the built-ins are frozen, and
+ * the source's top level is evaluated again for each event. That is why all replicas, runs and
+ * clones of runs can share the context. The replica's state is passed in and out as JSON text by
+ * guest.js, which runs inside the interpreter. After any failure, the interpreter's memory is
+ * restored from a copy, because a trap can leave it inconsistent.
  */
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import { EventCalls } from '../event-cache.ts';
@@ -24,12 +29,15 @@ import type { Interpreter } from './interpreter.ts';
 import { hasParserFor, loadParserFor, prepareSource } from './prepare.ts';
 import type { PreparedSource } from './prepare.ts';
 
-/** QuickJS asks whether to stop after this many loop iterations and calls. */
+/** QuickJS calls the interrupt handler once per this many loop iterations and function calls. */
 const STEPS_PER_POLL = 10_000;
-/** A call of `node` takes about as long as this many steps. */
+/**
+ * The number of steps charged for one call to the `node` API, which takes about as long as that
+ * many steps.
+ */
 const STEPS_PER_CALL = 100;
 const PROGRAMS_MAX = 8;
-/** Flags for `guest.js`. */
+/** Bit flags that are passed to `guest.js` with each event. */
 const HAS_COLLECTIONS = 1;
 const CALL_BY_CALL = 2;
 const WITH_STACKS = 4;
@@ -49,7 +57,10 @@ class QuickJsSandbox implements Sandbox {
   private calls: EventCalls | null = null;
   private stackLines: readonly number[] = [];
   private steps = 0;
-  /** The event's first problem. It ends the run even if the code catches the error. */
+  /**
+   * The first problem in the current event. It ends the run even if the user's code catches the
+   * error.
+   */
   private problem: ProtocolProblem | null = null;
 
   constructor(interpreter: Interpreter) {
@@ -99,7 +110,11 @@ class QuickJsSandbox implements Sandbox {
     }
   }
 
-  /** A call that was queued has lost its line, so a handler that fails is run once more, call by call. */
+  /**
+   * Runs a handler in the interpreter. For speed, calls to the `node` API are normally queued, so
+   * an error in such a call has no line number. If the handler fails, it is therefore run again
+   * without queueing, to find the line.
+   */
   private interpret(source: string, input: string, calls: EventCalls): EventOutcome {
     if (this.options.onCall) return this.attempt(source, input, calls, CALL_BY_CALL | WITH_STACKS);
     try {
@@ -136,7 +151,10 @@ class QuickJsSandbox implements Sandbox {
     return program;
   }
 
-  /** Frees everything at once, so handles need no disposing after a failure. */
+  /**
+   * Restores the interpreter's initial memory. This frees every QuickJS handle, so handles need not
+   * be disposed of after a failure.
+   */
   private reset(): void {
     this.programs.clear();
     this.restore();
@@ -170,7 +188,8 @@ class QuickJsSandbox implements Sandbox {
     if (error instanceof ProtocolError) return error.problem;
     if (this.interpreter.isOutOfFuel()) return this.problem ?? ENDLESS_LOOP;
     const detail = String(error);
-    // The host's own stack overflowed, inside a built-in function that QuickJS does not check.
+    // Report a stack overflow of the outer JavaScript engine as recursion. It happens inside
+    // built-in functions whose depth QuickJS does not check.
     return /call stack|recursion/.test(detail) ? RECURSION : { cause: 'exception', detail };
   }
 
@@ -180,7 +199,10 @@ class QuickJsSandbox implements Sandbox {
     return this.problem !== null;
   }
 
-  /** Each call has two lines, its method and its arguments, and the last line is empty. Returns the last result. */
+  /**
+   * Performs a batch of calls to the `node` API, and returns the result of the last call. `lines`
+   * has two lines for each call (its method and its arguments), and ends with an empty line.
+   */
   private perform(lines: readonly string[]): string | undefined {
     if (lines.length % 2 === 0 || lines.at(-1) !== '') throw new ProtocolError(MEMORY);
     let result: string | undefined;
@@ -199,7 +221,10 @@ class QuickJsSandbox implements Sandbox {
     return result;
   }
 
-  /** Null tells the guest to throw, which gives the problem its line. */
+  /**
+   * Performs the calls that `guest.js` sends out of the interpreter. On an error it returns null,
+   * which makes `guest.js` throw, so that the problem gets a line number from the stack trace.
+   */
   private answerCalls(text: QuickJSHandle): QuickJSHandle | undefined {
     const { context } = this.interpreter;
     try {

@@ -1,12 +1,16 @@
 import { transform } from 'sucrase';
 
-/** Keeps every line where it is. Throws if the source is not TypeScript. */
+/**
+ * Converts TypeScript to JavaScript without changing line numbers. Throws if the source is not
+ * valid TypeScript.
+ */
 export function stripTypes(source: string): string {
   const { code } = transform(source, {
     transforms: ['typescript'],
     disableESTransforms: true,
     keepUnusedImports: true,
   });
-  // An enum becomes a `var`, which the top level may not have.
+  // An enum is compiled to a `var`, which the sandbox forbids at the top level, so turn it into a
+  // `const`.
   return code.replaceAll(/\bvar (\w+);(?= \(function \(\1\))/g, 'const $1 = {};');
 }

@@ -21,7 +21,10 @@ function save(step: DynamoStep, key: Key, acceptor: Acceptor): void {
   out.persist({ kind: 'paxos-acceptor', key, acceptor });
 }
 
-/** Phase 1b: promises to accept nothing below the ballot, and reports the highest proposal accepted so far. */
+/**
+ * Handles a prepare message (phase 1b). The acceptor promises to accept nothing below the ballot,
+ * and reports the highest proposal that it has accepted.
+ */
 function onPrepare(
   step: DynamoStep,
   { operation, key, ballot }: MessageOf<'paxos-prepare'>,
@@ -43,7 +46,10 @@ function onRead(
   return { kind: 'paxos-read-reply', operation, key, ballot, version };
 }
 
-/** Phase 2b: accepts the proposal, unless a higher ballot has been promised. */
+/**
+ * Handles a propose message (phase 2b). The acceptor accepts the proposal, unless it has promised a
+ * higher ballot.
+ */
 function onPropose(
   step: DynamoStep,
   { operation, key, ballot, proposal }: MessageOf<'paxos-propose'>,

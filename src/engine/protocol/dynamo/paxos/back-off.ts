@@ -1,4 +1,7 @@
-/** Paxos backoff after losing to a higher ballot. A random wait keeps two proposers from duelling forever. */
+/**
+ * Computes how long a Paxos proposer waits after losing to a higher ballot. The wait is random, so
+ * that two proposers do not keep pre-empting each other forever.
+ */
 import type { Micros } from '../../../model.ts';
 import { NOT_HEARD } from '../round-trips.ts';
 import type { DynamoStep } from '../types.ts';
@@ -6,11 +9,15 @@ import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
 /**
- * The maximum number of round trips in one Paxos attempt. Also the upper limit of the first backoff, in round trips.
+ * The maximum number of round trips in one Paxos attempt. The first backoff also lasts at most this
+ * many round trips.
  */
 const ROUNDS = 4;
 
-/** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */
+/**
+ * Returns the duration of one Paxos round, which is the measured round-trip time to the nearest
+ * majority of acceptors.
+ */
 function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micros {
   const measured = acceptors
     .map((acceptor) => (acceptor === state.self ? 0 : state.peerRoutes[acceptor]!.roundTrip))
@@ -23,9 +30,9 @@ function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micr
 }
 
 /**
- * The minimum and maximum backoff after losing to a higher ballot. The first backoff lasts one to four round trips. The
- * maximum doubles with each further loss, up to a quarter of the write timeout. `contentionBackoff` replaces this with
- * a fixed range.
+ * Returns the minimum and maximum backoff after losing to a higher ballot. The first backoff lasts
+ * one to four round trips. The maximum doubles with each further loss, up to a quarter of the write
+ * timeout. The `contentionBackoff` setting replaces this with a fixed range.
  */
 export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Micros, Micros] {
   const { contentionBackoff } = step.config;

@@ -4,7 +4,7 @@ import type { Micros, ReplicaId } from '../../../model.ts';
 /** A Paxos ballot: a proposal number, and the proposer's id to break ties. */
 export type Ballot = readonly [number: number, proposer: ReplicaId];
 
-/** Lower than any ballot that a proposer uses. */
+/** A placeholder that is lower than any ballot that a proposer uses. */
 export const NO_BALLOT: Ballot = [0, -1];
 
 export const compareBallots = (a: Ballot, b: Ballot): number => a[0] - b[0] || a[1] - b[1];
@@ -15,8 +15,9 @@ export const higherOf = (a: Ballot, b: Ballot): Ballot => (isHigher(b, a) ? b : 
 const MILLISECOND: Micros = 1000;
 
 /**
- * A ballot above `known`. As in Cassandra its number comes from the clock (here in milliseconds), so that a first
- * attempt usually outranks all earlier ones. Safety does not depend on the clock.
+ * Returns a ballot that is higher than `known`. As in Cassandra, its number comes from the clock
+ * (here in milliseconds), so that a first attempt usually outranks all earlier ballots. Safety does
+ * not depend on the clock.
  */
 export function ballotAbove(known: Ballot, now: Micros, proposer: ReplicaId): Ballot {
   return [Math.max(Math.floor(now / MILLISECOND), known[0] + 1), proposer];

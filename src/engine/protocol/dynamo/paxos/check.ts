@@ -10,7 +10,8 @@ export function checkPaxos(setup: ProtocolSetup, path: string): ValidationFailur
   if (!isSerial(read) && !isSerial(write)) return null;
   const [level, other] = isSerial(write) ? ['write', 'read'] : ['read', 'write'];
   const field = `${path}.${level}`;
-  // A plain read only looks at committed versions, but a plain write would bypass Paxos.
+  // Serial reads require writes at the same serial level, because a plain write would bypass Paxos.
+  // The reverse is allowed, because a plain read sees only committed versions.
   if (isSerial(read) && read !== write)
     return fieldConflict(field, 'serial-mixed', `${path}.${other}`);
   if (quorum === 'sloppy') return fieldConflict(field, 'serial-sloppy', `${path}.quorum`);

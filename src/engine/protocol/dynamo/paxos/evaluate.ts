@@ -6,6 +6,10 @@ import { ballotTime } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
 import type { Proposal, ClientResult } from './types.ts';
 
+/**
+ * Returns the reply that Paxos has already decided for operation `id`, or null if `results` has
+ * none.
+ */
 export function decidedReply(
   results: readonly ClientResult[],
   id: OperationId,
@@ -13,7 +17,10 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/** True if the client of operation `id` has moved on: `results` holds a later operation of that client. */
+/**
+ * Returns true if the client no longer waits for operation `id`, which is the case if `results`
+ * holds a later operation of the same client.
+ */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 

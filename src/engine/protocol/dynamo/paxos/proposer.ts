@@ -1,6 +1,17 @@
 /**
- * The proposer ("Paxos Made Simple", §2.2), in the four rounds of Cassandra's lightweight transactions: prepare,
- * read, propose, commit. Each round goes to all live acceptors and waits for a majority of all acceptors.
+ * The Paxos proposer ("Paxos Made Simple", §2.2), with the four rounds of Cassandra's lightweight
+ * transactions. Each round is sent to all live acceptors, and waits for a majority of all
+ * acceptors.
+ * - Prepare: the acceptors promise a new ballot, and report any proposal that they have accepted.
+ *   If such a proposal may be unfinished, the proposer completes it first, and then starts again.
+ * - Read: the proposer fetches the key's current version, and evaluates the request against it.
+ * - Propose: the acceptors accept the result. Once a majority has accepted it, the proposal is
+ *   chosen.
+ * - Commit: the replicas store the chosen version.
+ *
+ * A proposer that loses to a higher ballot backs off and retries. A ballot is never used twice,
+ * even after a crash. Each proposal also carries every client's latest result, so that a retried
+ * request is not applied twice.
  */
 import { appended } from '../../../model.ts';
 import type { OperationId, ReplicaId, Request } from '../../../model.ts';
@@ -26,7 +37,7 @@ import type {
   WritingProposal,
 } from './types.ts';
 
-const writes = (proposal: Proposal): proposal is WritingProposal => proposal.version !== null;
+const hasNewVersion = (proposal: Proposal): proposal is WritingProposal => proposal.version !== null;
 
 const isQuorum = (step: DynamoStep, { quorum }: Proposer, replicas: readonly ReplicaId[]) =>
   shortage(quorum, replicas, regionOf(step.config)) === null;
@@ -76,8 +87,12 @@ export function startOperation(step: DynamoStep, request: Request): void {
   });
 }
 
-/** Lists the fields, because V8 is slow to spread a copy of a copy, and this runs for every answer. */
-function inRound(
+/**
+ * Returns a copy of the proposer with the given round and acknowledgements. The fields are listed
+ * one by one because this runs for every reply, and V8 is slow to spread an object that was itself
+ * made by spreading.
+ */
+function withRound(
   { request, acceptors, quorum, ballot, ballotsLost, startedAt }: Proposer,
   round: PaxosRound,
   acceptedBy: Proposer['acceptedBy'],
@@ -85,7 +100,10 @@ function inRound(
   return { request, acceptors, quorum, ballot, ballotsLost, startedAt, round, acceptedBy };
 }
 
-/** Starts a Paxos round. This replica's own acceptor goes last, so that its disk sync does not delay the others. */
+/**
+ * Starts a Paxos round by sending `request` to the live acceptors. This replica's own acceptor is
+ * called last, so that its disk sync does not delay the messages to the others.
+ */
 function ask(
   step: DynamoStep,
   proposer: Proposer,
@@ -93,13 +111,13 @@ function ask(
   request: AcceptorRequest,
 ): void {
   const { state, out } = step;
-  state.paxos.proposers.set(request.operation, inRound(proposer, round, []));
+  state.paxos.proposers.set(request.operation, withRound(proposer, round, []));
   const asked = liveOf(step, proposer.acceptors);
   for (const acceptor of asked) if (acceptor !== state.self) out.send(acceptor, request);
   if (asked.includes(state.self)) onAnswer(step, state.self, acceptorReply(step, request));
 }
 
-/** Phase 1a: picks a new ballot and asks the acceptors to promise it. */
+/** Starts the prepare round (phase 1a): picks a new ballot and asks the acceptors to promise it. */
 function prepare(step: DynamoStep, before: Proposer): void {
   const { state, config, now, out } = step;
   const { key } = before.request.op;
@@ -109,7 +127,8 @@ function prepare(step: DynamoStep, before: Proposer): void {
     state.paxos.highestBallots.get(key) ?? NO_BALLOT,
     acceptorOf(state, key).promised,
   );
-  // Injected bug: without the proposer's id, two proposers can pick the same ballot.
+  // The injected bug `ballot-used-twice` leaves out the proposer's id, so two proposers can pick
+  // the same ballot.
   const ballot = ballotAbove(known, now, config.bug === 'ballot-used-twice' ? -1 : state.self);
   // Persist the ballot before using it, so that it is never reused after a crash, even if the clock goes back.
   state.paxos.highestBallots.set(key, ballot);
@@ -138,7 +157,7 @@ function onPromised(
   if (latest && isAbandoned(latest.results, header.operation))
     return giveUp(step, header.operation);
   // If no proposal was accepted, or it writes nothing, there is no earlier write to complete.
-  if (latest === undefined || !writes(latest)) return read(step, proposer, latest, null);
+  if (latest === undefined || !hasNewVersion(latest)) return read(step, proposer, latest, null);
   const commits = promises.filter(
     ({ accepted, committed }) => committed && !isHigher(latest.ballot, accepted!.ballot),
   );
@@ -179,12 +198,15 @@ function onRead(
   const isRead = request.op.f === 'read';
   const proposal = proposalFor(step, request, ballot, current, results);
   if (decidedReply(results, request.id)) step.out.note({ kind: 'paxos-recognised', ...header });
-  const empty = !writes(proposal);
+  const empty = !hasNewVersion(proposal);
   step.out.note({ kind: 'paxos-proposed', ...header, read: current.value.id, empty });
   propose(step, proposer, proposal, isRead ? { outcome: 'ok', seen: current.value } : null);
 }
 
-/** Phase 2a: asks the acceptors to accept a proposal. Each ballot is used for only one proposal. */
+/**
+ * Starts the propose round (phase 2a): asks the acceptors to accept a proposal. Each ballot is used
+ * for only one proposal.
+ */
 function propose(
   step: DynamoStep,
   proposer: Proposer,
@@ -192,7 +214,8 @@ function propose(
   reply: ClientResult['reply'] | null,
 ): void {
   const possibleAcceptors = liveOf(step, proposer.acceptors);
-  // The client's own request is proposed only after a read round.
+  // A proposal that directly follows the prepare round completes an earlier ballot, because the
+  // client's own request is proposed only after a read round.
   const finishesEarlierBallot = proposer.round.name === 'prepare';
   const round = {
     name: 'propose',
@@ -210,7 +233,7 @@ function onChosen(
   proposer: Proposer,
   { proposal, reply }: Extract<PaxosRound, { name: 'propose' }>,
 ): void {
-  if (!writes(proposal))
+  if (!hasNewVersion(proposal))
     return respond(step, proposer, reply ?? decidedReply(proposal.results, proposer.request.id)!);
   const version = proposal.version.value.id;
   step.out.note({ kind: 'paxos-chosen', ...headerOf(proposer), version, by: proposer.acceptedBy });
@@ -284,7 +307,10 @@ const mayRetry = (
   { finishesEarlierBallot }: Extract<PaxosRound, { name: 'propose' }>,
 ): boolean => finishesEarlierBallot || config.partialAccept !== 'unknown';
 
-/** Gives up once all acceptors have answered a proposal, if some accepted it but too few. */
+/**
+ * Gives up if every acceptor has answered the proposal, and some but not a majority have accepted
+ * it. This applies only with `partialAccept: 'unknown'`.
+ */
 function endIfPartlyAccepted(step: DynamoStep, proposer: Proposer): void {
   const { round, acceptedBy } = proposer;
   if (round.name !== 'propose' || mayRetry(step, round)) return;
@@ -296,7 +322,9 @@ function endIfPartlyAccepted(step: DynamoStep, proposer: Proposer): void {
   giveUp(step, header.operation);
 }
 
-/** Returns `round` updated with an acceptor's reply; null if the reply belongs to another round. */
+/**
+ * Returns `round` updated with an acceptor's reply, or null if the reply belongs to another round.
+ */
 function withAnswer(round: PaxosRound, answer: PaxosMessage): PaxosRound | null {
   if (round.name === 'prepare' && answer.kind === 'paxos-promise')
     return { ...round, promises: appended(round.promises, answer) };
@@ -315,7 +343,7 @@ export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage
   if (answer.kind === 'paxos-reject') return onReject(step, before, from, answer);
   const round = withAnswer(before.round, answer);
   if (round === null) return;
-  const proposer = inRound(before, round, appended(before.acceptedBy, from));
+  const proposer = withRound(before, round, appended(before.acceptedBy, from));
   proposers.set(answer.operation, proposer);
   if (!isQuorum(step, proposer, proposer.acceptedBy)) return endIfPartlyAccepted(step, proposer);
   if (round.name === 'prepare') onPromised(step, proposer, round.promises);

@@ -19,7 +19,7 @@ export interface ClientResult {
 
 export interface Proposal {
   readonly ballot: Ballot;
-  /** The key's next version. Null in a no-op proposal, which leaves the key unchanged. */
+  /** The key's next version. It is null in a no-op proposal, which leaves the key unchanged. */
   readonly version: DynamoVersion | null;
   /** The result of each client's latest write to this key, including the write now being proposed. */
   readonly results: readonly ClientResult[];
@@ -29,7 +29,7 @@ export interface WritingProposal extends Proposal {
   readonly version: DynamoVersion;
 }
 
-/** What an acceptor must remember about one key across crashes. Immutable. */
+/** The state that an acceptor must keep for one key across crashes. It is immutable. */
 export interface Acceptor {
   /** The acceptor rejects any proposal below this ballot. */
   readonly promised: Ballot;
@@ -61,8 +61,8 @@ export type PaxosMessage = Header &
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
     | { readonly kind: 'paxos-accepted' }
     /**
-     * Commits a chosen proposal. If `acceptor` is false (another region, under LOCAL_SERIAL), the receiver only stores
-     * it.
+     * Commits a chosen proposal. `acceptor` is false if the receiver is not one of the acceptors
+     * (under LOCAL_SERIAL, a replica in another region), in which case it only stores the version.
      */
     | {
         readonly kind: 'paxos-commit';
@@ -74,7 +74,10 @@ export type PaxosMessage = Header &
 
 export type MessageOf<Kind extends PaxosMessage['kind']> = Extract<PaxosMessage, { kind: Kind }>;
 
-/** Only Paxos messages have a ballot. Slow on the many shapes of messages, so hot paths switch on `kind`. */
+/**
+ * Returns true if this is a Paxos message, which is the only kind with a ballot. The `in` test is
+ * slow because messages have many shapes, so hot paths switch on `kind` instead.
+ */
 export const isPaxosMessage = (message: object): message is PaxosMessage => 'ballot' in message;
 
 export type PaxosRecord =
@@ -107,7 +110,10 @@ export type PaxosRound =
   | { readonly name: 'commit'; readonly proposal: WritingProposal }
   | { readonly name: 'back-off' };
 
-/** A client operation that this replica coordinates. Immutable, so clones share it. */
+/**
+ * The Paxos state of a client operation that this replica coordinates. It is immutable, so clones
+ * of the replica share it.
+ */
 export interface Proposer {
   readonly request: Request;
   /** The key's acceptors. `quorum` is how many of them each round needs: a majority. */
@@ -130,8 +136,8 @@ interface Delivery {
 export interface PaxosState {
   readonly acceptors: Map<Key, Acceptor>;
   /**
-   * Per key, the highest ballot that this replica has proposed or seen in a rejection. Only ballots that it proposed
-   * are persisted.
+   * For each key, the highest ballot that this replica has proposed or seen in a rejection. Only
+   * the ballots that it proposed are persisted.
    */
   readonly highestBallots: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;

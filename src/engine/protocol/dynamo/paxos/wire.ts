@@ -26,13 +26,15 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
   return version ? [version] : [];
 }
 
-/** True if this kind of message can carry a committed value, which the receiver then stores. */
+/**
+ * Returns true if this kind of message can carry a committed value, which the receiver then stores.
+ */
 export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';
 
 /**
- * The modelled size of a Paxos message in words, not counting the data version that it carries: two words for the
- * ballot, and three for each client result in its proposal.
+ * Returns the modelled size of a Paxos message in words, not counting the data version that it
+ * carries. The ballot takes two words, and each client result in the proposal takes three.
  */
 export const paxosWords = (message: PaxosMessage): number =>
   2 + 3 * (proposalIn(message)?.results.length ?? 0);
