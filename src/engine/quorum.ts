@@ -1,9 +1,12 @@
-/** Quorum arithmetic, for the protocols, the measures and the page alike. */
+/** Quorum arithmetic that is shared by the protocols, the metrics and the page. */
 
 export const majorityOf = (total: number): number => Math.floor(total / 2) + 1;
 
 export const isMajority = (count: number, total: number): boolean => count >= majorityOf(total);
 
-/** The fewest replicas that any read quorum shares with any write quorum: R + W - N, or none. */
+/**
+ * Returns the fewest replicas that any read quorum shares with any write quorum. This is R + W - N,
+ * or 0 if that is negative.
+ */
 export const quorumOverlap = (read: number, write: number, total: number): number =>
   Math.max(0, read + write - total);

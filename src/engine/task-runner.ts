@@ -1,9 +1,19 @@
-/** Both ends of the protocol by which tasks run on workers. The page and the command line each supply the workers. */
+/**
+ * Runs background tasks on workers. A task is a named function that takes plain data and yields
+ * results.
+ *
+ * This file has both ends of the message protocol. `TaskRunner` runs on the calling thread and
+ * assigns inputs to workers, and `serveTask` runs on a worker. The caller supplies the function
+ * that starts a worker, so that both the page and the command line can use this code.
+ */
 import { ProtocolError } from './protocol/custom/problem.ts';
 import type { ProtocolProblem } from './protocol/custom/problem.ts';
 import { loadSandboxFor } from './run/sandbox.ts';
 
-/** Tasks by name. Inputs and results cross threads, so they must be plain data. */
+/**
+ * The task functions, by name. Inputs and results are sent between threads, so they must be plain
+ * data.
+ */
 export type TaskTable = Readonly<Record<string, (input: never) => Iterable<unknown>>>;
 export type TaskInput<Task extends TaskTable[string]> = Parameters<Task>[0];
 export type TaskResult<Task extends TaskTable[string]> =
@@ -25,7 +35,7 @@ const failureOf = (error: unknown): TaskReply => ({
   ...(error instanceof ProtocolError && { problem: error.problem }),
 });
 
-/** Runs one task, and yields the messages to post. */
+/** Runs one task, and yields the messages to post back to the caller. */
 export function* taskReplies(tasks: TaskTable, { name, input }: TaskRequest): Generator<TaskReply> {
   try {
     for (const result of tasks[name]!(input as never)) yield { kind: 'result', result };
@@ -35,7 +45,10 @@ export function* taskReplies(tasks: TaskTable, { name, input }: TaskRequest): Ge
   }
 }
 
-/** The worker's end: loads the sandbox if the task needs it, and posts the task's replies. */
+/**
+ * Handles a task request on a worker: loads the sandbox for users' protocols if the task needs it,
+ * runs the task, and posts its replies.
+ */
 export async function serveTask(
   tasks: TaskTable,
   request: TaskRequest,
@@ -54,6 +67,10 @@ interface TaskWorker {
   readonly close: () => void;
 }
 
+/**
+ * A function that starts a worker, and reports the worker's replies and its crash to the given
+ * callbacks.
+ */
 export type OpenTaskWorker = (
   onReply: (reply: TaskReply) => void,
   onCrash: (reason?: unknown) => void,
@@ -62,20 +79,32 @@ export type OpenTaskWorker = (
 export interface TaskRunnerOptions {
   readonly openWorker: OpenTaskWorker;
   readonly maxWorkers: number;
-  /** Keeps idle workers until `stop`, for tasks that resume the simulation of the task before. */
+  /**
+   * If true, idle workers are kept until `stop` is called, so that a task can resume the simulation
+   * of the previous task.
+   */
   readonly keepAlive?: boolean;
 }
 
 interface TaskListener<Result> {
-  /** One input's results arrive in order. Those of different inputs interleave, unless there is only one worker. */
+  /**
+   * Called with each result. The results of one input arrive in order. The results of different
+   * inputs can interleave, unless there is only one worker.
+   */
   readonly onResult: (result: Result, inputIndex: number, resultIndex: number) => void;
   readonly onInputDone?: (inputIndex: number) => void;
   readonly onDone?: () => void;
-  /** A task threw, or a worker died or could not start. The runner has stopped. */
+  /**
+   * Called if a task threw, or if a worker died or could not start. The runner has already stopped
+   * by then.
+   */
   readonly onError: (error: Error) => void;
 }
 
-/** An array, or a list too long to hold that makes each input on demand. */
+/**
+ * The inputs of a job: an array, or an array-like object that creates each input on demand because
+ * there are too many to store.
+ */
 type Inputs<Input> = Pick<readonly Input[], 'length' | 'at'>;
 
 interface Job {
@@ -85,7 +114,10 @@ interface Job {
   nextInput: number;
 }
 
-/** Runs one job at a time: a task for each of a list of inputs, assigned in order to the first free worker. */
+/**
+ * Runs one job at a time on a pool of workers. A job runs one task for each input in a list, and
+ * each input is assigned, in order, to the first free worker.
+ */
 export class TaskRunner<Tasks extends TaskTable> {
   private readonly options: TaskRunnerOptions;
   private readonly busyWorkers = new Map<
@@ -99,7 +131,7 @@ export class TaskRunner<Tasks extends TaskTable> {
     this.options = options;
   }
 
-  /** Cancels the job in progress, if any, and starts this one. */
+  /** Cancels the job in progress, if any, and starts a new job. */
   start<Name extends keyof Tasks & string>(
     name: Name,
     inputs: Inputs<TaskInput<Tasks[Name]>>,
@@ -111,13 +143,17 @@ export class TaskRunner<Tasks extends TaskTable> {
       while (job.nextInput < Math.min(this.options.maxWorkers, inputs.length))
         this.assign(job, this.idleWorkers.pop() ?? this.startWorker());
     } catch (error) {
-      // Report it later, like any other failure, so that the caller can finish setting up.
+      // Report the error asynchronously, like any other failure, so that the caller can finish
+      // setting up first.
       void Promise.resolve().then(() => this.job === job && this.fail(error));
     }
     if (inputs.length === 0) listener.onDone?.();
   }
 
-  /** Resolves to each input's results, in the order of `inputs`. Never settles if the job is cancelled. */
+  /**
+   * Runs a job, and resolves to the results of each input, in the order of `inputs`. The promise
+   * never settles if the job is cancelled.
+   */
   collect<Name extends keyof Tasks & string>(
     name: Name,
     inputs: readonly TaskInput<Tasks[Name]>[],
@@ -164,7 +200,7 @@ export class TaskRunner<Tasks extends TaskTable> {
   private receive(worker: TaskWorker, reply: TaskReply): void {
     const { job } = this;
     const task = this.busyWorkers.get(worker);
-    // A closed worker's last messages may still arrive.
+    // Ignore a message from a worker that has been closed. Its last messages may still arrive.
     if (!job || !task) return;
     if (reply.kind === 'finished') job.listener.onInputDone?.(task.inputIndex);
     if (reply.kind === 'result')

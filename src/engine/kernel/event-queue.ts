@@ -51,7 +51,8 @@ export class EventQueue {
 
   nextTime(): Micros {
     if (this.isRootVacant) this.fillRoot();
-    if (this.heapEnd > ROOT) return this.baseTime + Math.floor(this.keys[ROOT]! * INVERSE_SEQUENCE_COUNT);
+    if (this.heapEnd > ROOT)
+      return this.baseTime + Math.floor(this.keys[ROOT]! * INVERSE_SEQUENCE_COUNT);
     return this.farFutureEvents.length === 0 ? Infinity : this.earliestFarFutureTime();
   }
 

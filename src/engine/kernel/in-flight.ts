@@ -35,7 +35,9 @@ export class InFlight {
   died(transit: Transit, now: Micros): void {
     this.recentLosses.push(transit);
     if (this.recentLosses.length < LOSSES_PER_BATCH) return;
-    const remembered = this.lossBatches.filter((batch) => batch.at(-1)!.death!.at > now - LOSS_RETENTION_MICROS);
+    const remembered = this.lossBatches.filter(
+      (batch) => batch.at(-1)!.death!.at > now - LOSS_RETENTION_MICROS,
+    );
     this.lossBatches = [...remembered, this.recentLosses];
     this.recentLosses = [];
   }

@@ -114,7 +114,9 @@ export class Interception {
   }
 
   holds({ id }: Pick<Flight, 'id'>): boolean {
-    return this.releaseTimes.has(id) || (this.isManual && this.held.some((transit) => transit.id === id));
+    return (
+      this.releaseTimes.has(id) || (this.isManual && this.held.some((transit) => transit.id === id))
+    );
   }
 
   /**
@@ -302,7 +304,9 @@ export class Interception {
     );
     const all = [...flying, ...gate.waiting, ...this.held];
     if (act.isOwn) return all.find(({ id }) => id === act.nth);
-    return all.filter((transit) => this.isTarget(act, transit)).toSorted((a, b) => a.id - b.id)[act.nth];
+    return all.filter((transit) => this.isTarget(act, transit)).toSorted((a, b) => a.id - b.id)[
+      act.nth
+    ];
   }
 
   private isTarget(act: ResolvedMessageIntervention, transit: Transit): boolean {

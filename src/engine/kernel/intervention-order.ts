@@ -1,6 +1,7 @@
 import type { ResolvedIntervention } from './spec.ts';
 
-const endsTimedHold = (intervention: ResolvedIntervention): boolean => intervention.kind === 'message' && !!intervention.isOwn;
+const endsTimedHold = (intervention: ResolvedIntervention): boolean =>
+  intervention.kind === 'message' && !!intervention.isOwn;
 
 /**
  * Returns true if intervention `a` must be applied after `b`. Interventions are ordered by time. At

@@ -31,6 +31,8 @@ import { Replicas } from './replicas.ts';
 import { requestTo } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts';
+import { setPairFault, traceSetting } from './fault-settings.ts';
+import type { SetIntervention } from './fault-settings.ts';
 import { switchMode } from './switch-mode.ts';
 import type { RunningTimer } from './timers.ts';
 import { Trace, TRACED } from './trace.ts';
@@ -38,17 +40,6 @@ import type { Transit } from './transit.ts';
 
 /** By default, a link is cut at its midpoint. The unit is thousandths of the link's length. */
 const DEFAULT_CUT_POSITION = 500;
-/**
- * The settings that a `set` intervention can change. Only append to this list, because the trace
- * hash identifies each setting by its index here.
- */
-const SETTINGS: readonly Extract<ResolvedIntervention, { kind: 'set' }>['what'][] = [
-  'loss',
-  'extra',
-  'disk',
-  'rate',
-];
-const MILLION = 1_000_000;
 
 /** A timer that a client has set. `token` is passed back to the client when the timer fires. */
 interface Alarm {
@@ -282,7 +273,9 @@ export class Kernel implements ClientOut {
    */
   intervene(intervention: ResolvedIntervention): void {
     if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');
-    const later = this.pendingInterventions.findIndex((pending) => runsAfter(pending, intervention));
+    const later = this.pendingInterventions.findIndex((pending) =>
+      runsAfter(pending, intervention),
+    );
     this.pendingInterventions = this.pendingInterventions.toSpliced(
       later < 0 ? this.pendingInterventions.length : later,
       0,
@@ -397,7 +390,8 @@ export class Kernel implements ClientOut {
       case 'unblock':
       case 'hold':
       case 'release':
-        intervention.pairs.forEach((pair) => this.setPairFault(intervention.kind, pair));
+        for (const pair of intervention.pairs)
+          setPairFault(core, this.deliveryFilter.pairs, intervention.kind, pair);
         return intervention.kind === 'release' ? replicaSet.releaseHeld() : undefined;
       case 'pause':
         return replicaSet.pause(intervention.host);
@@ -441,30 +435,11 @@ export class Kernel implements ClientOut {
     }
   }
 
-  private setPairFault(kind: 'block' | 'unblock' | 'hold' | 'release', pair: HostPair): void {
-    const { core, deliveryFilter } = this;
-    core.traced(TRACED[kind], pair[0]);
-    core.trace.integer(pair[1]);
-    const fault = kind === 'block' || kind === 'unblock' ? 'block' : 'hold';
-    const on = kind === 'block' || kind === 'hold';
-    if (!deliveryFilter.pairs.set(fault, pair, on)) return;
-    for (const observer of core.subscribers.pairChanged) {
-      observer.pairChanged(core.now, fault, pair, on);
-    }
-  }
-
-  private applySetting({
-    what,
-    index,
-    value,
-  }: Extract<ResolvedIntervention, { kind: 'set' }>): void {
-    const { core } = this;
-    core.traced(TRACED.set, index);
-    core.trace.integer(SETTINGS.indexOf(what));
-    // The trace hashes only integers, so scale up the value, which may be a fraction.
-    core.trace.whole(Math.round(value * MILLION));
+  private applySetting(intervention: SetIntervention): void {
+    const { what, index, value } = intervention;
+    traceSetting(this.core, intervention);
     if (what === 'disk') this.replicaSet.slowDisk(index, value);
-    else if (what === 'rate') this.clients.setAdmissionRate(core.now, value, this);
+    else if (what === 'rate') this.clients.setAdmissionRate(this.core.now, value, this);
     else this.transport.set(index, what, value);
   }
 }

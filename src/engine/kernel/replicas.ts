@@ -160,7 +160,9 @@ export class Replicas implements HostPort {
 
   private hostQueueOf(replicas: readonly Replica[], host: HostSpec): HostQueue | null {
     const takesTime = replicas.some(({ slot }) => this.serviceTimes[slot]! > 0);
-    return takesTime ? new HostQueue(host.queue ?? DEFAULT_QUEUE_CAPACITY, host.queueCounts === 'requests') : null;
+    return takesTime
+      ? new HostQueue(host.queue ?? DEFAULT_QUEUE_CAPACITY, host.queueCounts === 'requests')
+      : null;
   }
 
   onTimerEvent(timerIndex: number): void {
@@ -168,7 +170,8 @@ export class Replicas implements HostPort {
     const timer = this.timers.onQueuedEvent(now, timerIndex, this.all, this.queueTimer);
     if (!timer) return;
     const replica = this.all[timer.replica]!;
-    if (replica.paused) this.deliveryFilter.defer({ timer: timerIndex, deadline: now }, replica.host);
+    if (replica.paused)
+      this.deliveryFilter.defer({ timer: timerIndex, deadline: now }, replica.host);
     else this.timeout(replica, timer);
   }
 

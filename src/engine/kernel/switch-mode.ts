@@ -21,7 +21,8 @@ export function switchMode(
   if (replicaSet.all.some(changesProtocol))
     for (const observer of core.subscribers.switching) observer.switching(intervention.service);
   const protocolChanged = replicaSet.switchMode(intervention);
-  const isInService = (slot: Slot): boolean => replicaSet.all[slot]!.service === intervention.service;
+  const isInService = (slot: Slot): boolean =>
+    replicaSet.all[slot]!.service === intervention.service;
   if (protocolChanged) clients.switched(core.now, isInService);
   const protocol = protocolChanged ? intervention.protocol : null;
   for (const observer of core.subscribers.switched)

@@ -1,6 +1,7 @@
 /**
- * Defines `ProtocolRecord`, the interface between a protocol and the engine. No other code branches on a protocol's
- * name, and a protocol sees only its own service's settings.
+ * Defines `ProtocolRecord`, the object through which the engine configures, builds and inspects a
+ * protocol's replicas. Code outside a protocol's folders never branches on the protocol's name, and
+ * a protocol sees only the settings of its own service.
  */
 import type * as v from 'valibot';
 import type { KindOf } from '../datatypes/record.ts';
@@ -49,20 +50,29 @@ export interface ProtocolSetup<Settings extends object = object> extends Levels 
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
   readonly settings: Settings;
-  /** The region of each replica's site; '' is the default region. */
+  /** Returns the region of each replica's site. The default region is ''. */
   regions(): readonly string[];
-  /** The replicas whose hosts receive client requests. */
+  /** Returns the replicas whose hosts receive client requests. */
   asked(): readonly ReplicaId[];
-  /** How long a client waits for a reply; Infinity if the caller is not a scenario client. */
+  /**
+   * Returns how long a client waits for a reply. The result is Infinity if the caller is another
+   * service and not one of the scenario's clients.
+   */
   readonly deadlineOf: (client: ClientId) => Micros;
-  /** A random number in [0, 1), always the same for a given run, service and `what`. Returns 0 outside a run. */
+  /**
+   * Returns a random number in [0, 1), which is always the same for a given run, service and label
+   * `what`. Outside a run, it returns 0.
+   */
   draw(what: string): number;
 }
 
 export interface BuiltProtocol {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly configs: readonly object[];
-  /** How long an acknowledged write may stay unsynced; 0 if it is synced first. */
+  /**
+   * How long an acknowledged write may stay unsynced. It is 0 if writes are synced before they are
+   * acknowledged.
+   */
   readonly syncInterval: Micros;
 }
 
@@ -78,6 +88,10 @@ export interface ReplicaInspection {
   readonly operations: readonly OperationId[];
 }
 
+/**
+ * A setting whose default in the simulator differs from its default in the real system, such as
+ * etcd or Cassandra.
+ */
 export interface UpstreamDefault {
   readonly id: string;
   /** The modes in which the simulator's default differs from the real system's. */
@@ -85,15 +99,21 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes gain an advantage from this difference between the simulator and the real system: those listed in
-   * `modes` (`this`), all other modes (`others`), or none.
+   * Which modes look better because of this difference from the real system: the modes listed in
+   * `modes` (`this`), all other modes (`others`), or none (`nobody`).
    */
   readonly flatters: 'this' | 'others' | 'nobody';
-  /** The settings that reproduce the real system's default. Null if none can; the default is then only documented. */
+  /**
+   * The settings that reproduce the real system's default. It is null if no setting can, in which
+   * case the difference is only documented.
+   */
   readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
 }
 
-/** Settings that reproduce the real system's defaults. `own` holds those that are specific to the protocol. */
+/**
+ * The settings that reproduce a real system's default. `own` holds the settings that are specific
+ * to the protocol.
+ */
 export interface UpstreamFields extends Partial<Pick<Levels, 'read' | 'write'>> {
   readonly own?: object;
 }
@@ -109,34 +129,53 @@ export interface AwaitedCalls {
 export interface RunningRecord {
   readonly name: string;
   readonly build: (setup: ProtocolSetup) => BuiltProtocol;
+  /** Returns a replica's internal state in a form for display. */
   readonly inside: (state: object) => ReplicaInspection;
   readonly blocks?: (state: object) => ReplicaBlocks;
-  /** The replicas that store this key. */
+  /** Returns the replicas that store this key. */
   readonly owners: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /** This key's voters in the initial configuration. Used when no replica is up to report the current voters. */
+  /**
+   * Returns this key's voters in the initial configuration. It is used when no replica is up to
+   * report the current voters.
+   */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
-   * For each replica in `joined`, whether it can read and write `key` if only those replicas are reachable. If absent,
-   * reads and writes need a majority.
+   * Returns, for each replica in `joined`, whether it can read and write `key` if only those
+   * replicas are reachable. If this function is absent, reads and writes need a majority.
    */
   readonly abilities?: (
     setup: ProtocolSetup,
     key: Key,
     joined: readonly ReplicaId[],
   ) => readonly ReadWriteAbility[];
-  /** Upper bound on this replica's staleness. Null if it is too stale to serve; undefined if not tracked. */
+  /**
+   * Returns an upper bound on a replica's staleness. Returns null if the replica is too stale to
+   * serve reads, or undefined if staleness is not tracked.
+   */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
-  /** For log-based protocols: true if replicas serve reads locally, which can return stale data. */
+  /**
+   * Returns true if replicas serve reads from their local state, which can be stale. It applies to
+   * log-based protocols.
+   */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
-  /** This replica's pending calls to `service`. Only a leader makes calls, so this is null for the others. */
+  /**
+   * Returns a replica's pending calls to `service`. Only a leader makes calls, so the result is
+   * null for any other replica.
+   */
   readonly awaited?: (state: object, service: string, steady: Micros) => AwaitedCalls | null;
-  /** The maximum clock drift, in µs per second, that the guarantees tolerate. Absent if clocks do not matter. */
+  /**
+   * Returns the maximum clock drift, in µs per second, that the protocol's guarantees tolerate. It
+   * is absent if clocks do not matter.
+   */
   readonly driftBound?: (setup: ProtocolSetup) => number;
 }
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 interface Entering {
-  /** The new setup for a replica that already runs this protocol and so keeps its state. Null if nothing changes. */
+  /**
+   * The new setup for a replica that already runs this protocol, and so keeps its state. It is null
+   * if nothing changes.
+   */
   readonly again: Successor | null;
   /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
@@ -157,23 +196,33 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly originals: readonly UpstreamDefault[];
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
-   * Upper bounds on the number of messages per heartbeat and per request, used to reject overly busy scenarios. The
-   * defaults are one message per peer for a heartbeat, and one round trip per replica for a request.
+   * Returns upper bounds on the number of messages per heartbeat and per request, which are used to
+   * reject overly busy scenarios. The defaults are one message per peer for a heartbeat, and one
+   * round trip per replica for a request.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
-  /** Maximum time that the replicas need to converge without faults, measured on their own clocks. */
+  /**
+   * Returns the maximum time that the replicas need to converge when there are no faults, measured
+   * on their own clocks.
+   */
   readonly settles: (setup: ProtocolSetup) => Micros;
-  /** Returns `config` with new read and write consistency levels. Absent if the protocol has none. */
+  /**
+   * Returns a copy of `config` with new read and write consistency levels. This function is absent
+   * if the protocol has no such levels.
+   */
   readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;
   /** True if the protocol has a set of voters that can change during a run. */
   readonly hasVoters?: true;
-  /** The versions that a replica hands to the next protocol at a mode switch. */
+  /** Returns the versions that a replica passes to the next protocol at a mode switch. */
   readonly leave: (was: ReplicaView, setup: ProtocolSetup) => readonly HeldVersion[];
   /** Sets up the replicas when a run switches to this protocol. If absent, such a switch is not supported. */
   readonly enter?: (setup: ProtocolSetup, at: Micros) => Entering;
 }
 
-/** The ids of the replicas on `hosts`, in ascending order. `all` lists the service's hosts. */
+/**
+ * Returns the ids of the replicas on `hosts`, in ascending order. `all` lists all of the service's
+ * hosts.
+ */
 export const replicasOn = (all: readonly string[], hosts: readonly string[]): ReplicaId[] =>
   all.flatMap((host, replica) => (hosts.includes(host) ? [replica] : []));
 

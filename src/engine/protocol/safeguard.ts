@@ -1,19 +1,31 @@
 import type { Levels } from './record.ts';
 
-/** Values by their path within a service. Null removes a setting. */
+/**
+ * Changes to a service's settings, as a map from each setting's path to its new value. A value of
+ * null removes the setting.
+ */
 type SafeguardFields = Readonly<Record<string, string | number | boolean | null>>;
 
-/** A part of a protocol that only a fault makes necessary, and that a setting switches off. */
+/**
+ * A safety mechanism of a protocol, such as PreVote, that matters only during a fault. The user can
+ * switch it off to see what it prevents.
+ */
 export interface Safeguard<Settings = never> {
   readonly id: string;
-  /** Null where the settings leave it nothing to do. */
+  /** Returns whether the safeguard is on, or null if it does not apply under these settings. */
   readonly isOn: (settings: Settings, levels: Levels) => boolean | null;
   readonly on: (settings: Settings) => SafeguardFields;
   readonly off: (settings: Settings) => SafeguardFields;
-  /** The injected bug that `off` sets, if no ordinary setting does. */
+  /** The bug that `off` injects, for a safeguard that no ordinary setting can switch off. */
   readonly bug?: string;
-  /** The safeguards that can make up for its absence. */
+  /**
+   * The ids of other safeguards that can compensate when this safeguard is off, and so hide the
+   * harm.
+   */
   readonly hiddenBy?: readonly string[];
-  /** The real system to compare with. `lacks` is the entry of upstream-defaults.ts that switches it off there. */
+  /**
+   * The real system to compare with. If that system has the safeguard off by default, `lacks` is
+   * the id of the matching entry in upstream-defaults.ts.
+   */
   readonly upstream: { readonly whose: string; readonly lacks?: string };
 }

@@ -1,28 +1,47 @@
 /**
- * What the whiteboard's search may ignore in a protocol's states, messages and journal, so that two orders of events
- * with the same future count as one state. A field that is not listed counts as it is, which is always safe.
+ * Lets a protocol say which details of its states, messages and journal do not affect future
+ * behaviour.
+ *
+ * The whiteboard's search tries many orders of events, and skips states that it has already
+ * explored. By ignoring these details, it can treat two states with the same future as one. A field
+ * that a protocol does not list is compared in full, which is always safe.
  */
 import type { Micros } from '../model.ts';
 
+/** The helpers and options that the search passes to the functions of a `SearchView`. */
 export interface ViewContext {
-  /** Replaces a time that is only ever compared with other times by its place among them. */
+  /**
+   * Converts a time to its rank among the other times. Use it for a time that is only ever compared
+   * with other times.
+   */
   readonly order: (time: Micros) => number;
-  /** Replaces a time from which a timeout is measured by whether a timer had fired by then. */
+  /**
+   * Reduces a time to whether a timer had already fired by then. Use it for a time from which a
+   * timeout is measured.
+   */
   readonly era: (time: Micros) => number | string;
   readonly text: (value: unknown) => string;
   readonly mayTimeOut: boolean;
   readonly mayResend: boolean;
 }
 
-/** Returns what counts of a field's value; undefined if nothing does. */
+/**
+ * Returns the part of a field's value that matters when states are compared, or undefined if the
+ * field can be ignored.
+ */
 type FieldView = (value: never, context: ViewContext) => unknown;
 
 export interface SearchView {
-  /** By the name of a field, at any depth. */
+  /**
+   * The function to apply to each field, by field name. It applies to fields of that name at any
+   * depth.
+   */
   readonly fields: Readonly<Record<string, FieldView>>;
   /**
-   * The replies that a replica can still use, and those that a message is or asks for. Without timeouts and retries, a
-   * message whose reply is not awaited can never have an effect.
+   * Functions that match messages with the replies that replicas are waiting for. `awaitedIn` lists
+   * the replies that a replica can still use. `of` returns the reply that a message carries or asks
+   * for, and which end of the message waits for it. Without timeouts and retries, a message whose
+   * reply is not awaited can never have an effect.
    */
   readonly replies?: {
     readonly awaitedIn: (state: never) => readonly string[];
@@ -30,8 +49,13 @@ export interface SearchView {
   };
 }
 
+/** Returns entries for `SearchView.fields` that make the search ignore the named fields. */
 export const ignored = (...names: readonly string[]): SearchView['fields'] =>
   Object.fromEntries(names.map((name) => [name, () => undefined]));
 
+/**
+ * Returns a collection's items as sorted text, so that their order does not matter when states are
+ * compared.
+ */
 export const unordered = (items: Iterable<unknown>, { text }: ViewContext): string[] =>
   Array.from(items, text).sort();

@@ -4,8 +4,9 @@ import type { Intervention } from '../scenario/types.ts';
 import type { Simulation } from './simulation.ts';
 
 /**
- * Advances a simulation that has the first few of `interventions`. It is told of each only when that can have an
- * effect, so its clones also suit runs that go on differently.
+ * Advances a simulation to the time `target`. The simulation's own interventions must be a prefix
+ * of `interventions`. Each remaining intervention is added only just before it can have an effect,
+ * so a clone taken earlier can be reused for a run that continues differently.
  */
 export function advanceSimulation(
   simulation: Simulation,

@@ -1,4 +1,7 @@
-/** Routes calls between services. A call prefers the callee's replica on the caller's host, then the nearest ones. */
+/**
+ * Routes calls between services. A call goes first to the called service's replica on the caller's
+ * own host, and then to the other replicas in order of distance.
+ */
 import { callsBy } from '../kernel/calls.ts';
 import type { CallsFor } from '../kernel/calls.ts';
 import { expected } from '../kernel/delay.ts';
@@ -23,7 +26,7 @@ export function callsOn({
     const distanceTo = (slot: Slot): number =>
       slots[slot]!.host === host ? -1 : away[slots[slot]!.site]!;
     return slots
-      .flatMap((each, slot) => (each.service === service ? [slot] : []))
+      .flatMap((candidate, slot) => (candidate.service === service ? [slot] : []))
       .toSorted((a, b) => distanceTo(a) - distanceTo(b) || a - b);
   };
   return callsBy((from, service) => {

@@ -32,8 +32,8 @@ export function composeSimulation(
   const switching = switchingOf(scenario, run.seed, parts);
   const listed = run.interventions;
   const start = listed.some(({ meant }) => meant) ? { ...run, interventions: [] } : run;
-  const interventions = playedInterventions(scenario, start).map((each) =>
-    resolveOrThrow(scenario, each, switching),
+  const interventions = playedInterventions(scenario, start).map((intervention) =>
+    resolveOrThrow(scenario, intervention, switching),
   );
   const world = { ...topology.world, duration: options.end ?? scenario.duration };
   const timeline = interventions.slice(0, scenario.timeline.length);

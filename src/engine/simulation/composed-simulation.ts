@@ -1,4 +1,12 @@
-/** The `Simulation` over a kernel and its observers, which compose.ts has put together. */
+/**
+ * Implements the `Simulation` interface on top of a kernel and its observers, which compose.ts
+ * creates. Most methods look up an observer or a replica and return its data.
+ *
+ * Some interventions name their target by role, such as "crash the current leader". `runUntil`
+ * pauses the kernel wherever `MeaningResolver` must choose the host or the time for such an
+ * intervention. It also pauses to take metric samples. Neither kind of pause changes the order of
+ * events.
+ */
 import type { Kind, DisplayValue } from '../datatypes/record.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { EventLog } from '../event-log/event-log.ts';
@@ -51,7 +59,10 @@ export class ComposedSimulation implements Simulation {
   private readonly kernel: Kernel;
   private readonly parts: EngineParts;
   private currentRun: Run;
-  /** Undefined until an intervention has a meaning. */
+  /**
+   * Chooses the host and time for interventions that name their target by role, such as "the
+   * leader". It is undefined until the run has such an intervention.
+   */
   private resolver: MeaningResolver | undefined;
   private knownPlayed: Run | undefined;
 
@@ -231,13 +242,13 @@ export class ComposedSimulation implements Simulation {
   readStatuses(id: string, key: Key): readonly (ReplicaReadStatus | null)[] {
     const { scenario, kernel, replicas } = this;
     const service = Object.keys(scenario.services).indexOf(id);
-    const requireMeasurer = this.requireMeasurer();
-    const lookAt = this.parts.partly?.looksAt(this.activeProtocol(id), key, {
-      reachedFrom: (slot) => requireMeasurer.reachedFrom(slot),
+    const measurer = this.requireMeasurer();
+    const readStatusOf = this.parts.partly?.looksAt(this.activeProtocol(id), key, {
+      reachedFrom: (slot) => measurer.reachedFrom(slot),
       steady: (slot) => kernel.steady(slot),
     });
     return replicas.map((replica) =>
-      replica.service === service && lookAt ? lookAt(replica) : null,
+      replica.service === service && readStatusOf ? readStatusOf(replica) : null,
     );
   }
 
@@ -264,9 +275,9 @@ export class ComposedSimulation implements Simulation {
       (replica) => replica.service === service && among.includes(machines[replica.host]!.id),
     );
     const { record, ground: setup } = this.activeProtocol(id);
-    const resolveOrThrow = votersAmong(asked, key);
-    return resolveOrThrow
-      ? resolveOrThrow.groups.map((group) => hostIdsOf(setup, group))
+    const voters = votersAmong(asked, key);
+    return voters
+      ? voters.groups.map((group) => hostIdsOf(setup, group))
       : [hostIdsOf(setup, record.deciders(setup, key))];
   }
 
@@ -282,8 +293,8 @@ export class ComposedSimulation implements Simulation {
 
   lacks(id: string, key: Key, content: Content, other: Content): boolean {
     const { join, show } = this.kindOf(id, key);
-    const seen = (one: Content): string => JSON.stringify(show ? show(one) : one.data);
-    return join !== undefined && seen(join(content, other)) !== seen(content);
+    const displayed = (value: Content): string => JSON.stringify(show ? show(value) : value.data);
+    return join !== undefined && displayed(join(content, other)) !== displayed(content);
   }
 
   private kindOf(id: string, key: Key): Kind {
@@ -353,7 +364,11 @@ export class ComposedSimulation implements Simulation {
   }
 
   private get resolverPort(): ResolverPort {
-    return { scenario: this.scenario, kernel: this.kernel, schedule: (one) => this.schedule(one) };
+    return {
+      scenario: this.scenario,
+      kernel: this.kernel,
+      schedule: (intervention) => this.schedule(intervention),
+    };
   }
 
   watch(observer: RunObserver): void {

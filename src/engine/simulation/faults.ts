@@ -37,7 +37,7 @@ export function activeFaultsOf(
 function hostFaults(scenario: Scenario, kernel: Kernel): Record<string, HostFault> {
   const hosts: Record<string, HostFault> = {};
   scenario.hosts.forEach((host, index) => {
-    const replica = kernel.replicas.find((each) => each.host === index);
+    const replica = kernel.replicas.find((candidate) => candidate.host === index);
     const usual = host.clockOffset ?? 0;
     const { diskExtra, waiting } = kernel.host(index);
     const { paused, clockOffset } = replica ?? { paused: false, clockOffset: usual };

@@ -16,23 +16,33 @@ import type { Simulation } from './simulation.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 import { kindsOf } from '../scenario/built-in-kinds.ts';
 
+/**
+ * Queries about client operations that cause calls between services, such as a payment from one
+ * bank to another.
+ */
 export interface Flows {
   readonly way: (operation: OperationId) => readonly ServiceCallHop[];
-  /** What the client has learned about a pending operation; undefined if it was never pending. */
+  /**
+   * Returns what the client has learned about a pending operation, or undefined if the operation
+   * was never pending.
+   */
   readonly inquiry: (operation: OperationId) => Inquiry | undefined;
   /**
-   * The calls that service `caller` has pending with `callee`, as its newest leader sees them. Null if it has no
-   * leader.
+   * Returns the calls that service `caller` has pending with `callee`, as its newest leader sees
+   * them. Returns null if `caller` has no leader.
    */
   readonly awaited: (caller: string, callee: string) => AwaitedCalls | null;
-  /** The clients that sent a status check in the last second, listed once per check. */
+  /**
+   * Returns the clients that sent a status check in the last second. A client is listed once for
+   * each check.
+   */
   readonly checking: () => readonly ClientId[];
   readonly seen: (service: string) => FlowsSeen;
 }
 
 const RECORDS: Readonly<Record<string, RunningRecord>> = PROTOCOLS;
 
-function conductOf(service: ServiceSettings): PollingPolicy {
+function pollingPolicyOf(service: ServiceSettings): PollingPolicy {
   const kindOf = kindsOf(service);
   return {
     schedule: service.checks,
@@ -43,14 +53,19 @@ function conductOf(service: ServiceSettings): PollingPolicy {
   };
 }
 
-/** Creates the clients and observers for a run with service-to-service calls; null if it has none. */
+/**
+ * Creates the clients and observers for a run in which services call each other. Returns null if
+ * the run has no such calls.
+ */
 export function flowing(
   { services }: Scenario,
   configs: readonly ClientConfig[],
 ): { readonly clients: SimulatedClients; readonly observers: readonly Observer[] } | null {
   if (Object.values(services).every((service) => payeesOf(service).length === 0)) return null;
-  const conducts = new Map(Object.entries(services).map(([id, one]) => [id, conductOf(one)]));
-  const own = configs.map(({ service }) => conducts.get(service)!);
+  const pollingPolicies = new Map(
+    Object.entries(services).map(([id, service]) => [id, pollingPolicyOf(service)]),
+  );
+  const own = configs.map(({ service }) => pollingPolicies.get(service)!);
   return { clients: new CheckingClients(configs, own), observers: [new CallPaths()] };
 }
 

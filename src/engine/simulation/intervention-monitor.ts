@@ -1,4 +1,8 @@
-/** Finds the interventions that did nothing or went wrong, and why. It only observes the run. */
+/**
+ * Finds the interventions (faults, repairs and operator requests) that had no effect or went wrong,
+ * and works out why, so that the user can be warned. It only observes the run, and never changes
+ * it.
+ */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
@@ -12,8 +16,11 @@ import type { Mode, Scenario } from '../scenario/types.ts';
 import { isFinished, isLeader, missingVoters, replicasOf, votersOf } from './voter-change.ts';
 import type { VoterChange } from './voter-change.ts';
 
-/** A change of leader or voters takes a few round trips and at most a few elections. */
-const OVERDUE: Micros = 10 * SECOND;
+/**
+ * The time after which an unfinished change of leader or voters causes a warning. Such a change
+ * normally takes a few round trips, and at most a few elections.
+ */
+const OVERDUE_AFTER: Micros = 10 * SECOND;
 
 const REPAIRS: ReadonlySet<ResolvedIntervention['kind']> = new Set([
   'heal',
@@ -24,7 +31,7 @@ const REPAIRS: ReadonlySet<ResolvedIntervention['kind']> = new Set([
   'message',
 ]);
 
-/** A cause, and the indexes of the hosts that it names. */
+/** The cause of a warning, and the indexes of the hosts that the warning is about. */
 type Diagnosis = readonly [cause: InterventionCause, hosts?: readonly number[]];
 
 const hostsOf = (replicas: readonly ReplicaView[]): number[] => replicas.map(({ host }) => host);
@@ -47,7 +54,10 @@ function whyIneffective(intervention: ResolvedIntervention, kernel: Kernel): Dia
   return [REPAIRS.has(intervention.kind) ? 'nothing-to-undo' : 'already-so'];
 }
 
-/** The hosts without a replica, if the intervention can act on no others. */
+/**
+ * Returns the intervention's target hosts that run no replica, if that leaves the intervention with
+ * nothing to act on. Otherwise returns an empty list.
+ */
 function emptyHosts(intervention: ResolvedIntervention, { replicas }: Kernel): readonly number[] {
   const isEmpty = (index: number): boolean => !replicas.some(({ host }) => host === index);
   if ('host' in intervention) return [intervention.host].filter(isEmpty);
@@ -70,7 +80,10 @@ export class InterventionMonitor implements Observer {
   private readonly finalizedWarnings: InterventionWarning[];
   private readonly modes: Mode[];
   private readonly pendingVoterChanges: Map<number, VoterChange>;
-  /** Interventions whose message was not in flight at their time. It may still be sent. */
+  /**
+   * The interventions whose target message was not in flight when they were applied. The message
+   * may still be sent later.
+   */
   private readonly interventionsAwaitingMessage: ResolvedIntervention[];
 
   constructor(run: MonitoredRun, original?: InterventionMonitor) {
@@ -90,7 +103,7 @@ export class InterventionMonitor implements Observer {
     this.kernel = kernel;
   }
 
-  /** The warnings as of now, in the order of their interventions. */
+  /** The warnings so far, ordered by the time of their interventions. */
   get warnings(): readonly InterventionWarning[] {
     const { inVain = [], unmatched = [] } = this.kernel.touched ?? {};
     const isOver = this.kernel.now >= this.run.world.duration;
@@ -107,7 +120,8 @@ export class InterventionMonitor implements Observer {
   }
 
   intervening(intervention: ResolvedIntervention): void {
-    // Requests that are never sent have a report of their own (skipped.ts).
+    // Ignore client requests, because skipped.ts reports those that are never sent. Also ignore the
+    // automatic release at the end of a timed hold.
     if (intervention.kind === 'invoke' || (intervention.kind === 'message' && intervention.isOwn))
       return;
     const { kernel, modes } = this;
@@ -126,7 +140,8 @@ export class InterventionMonitor implements Observer {
       this.trackVoterChange(intervention);
     else if (intervention.kind === 'message' && intervention.action !== 'release')
       this.interventionsAwaitingMessage.push(intervention);
-    // A release also cancels a hold that still waits for its message.
+    // Warn that the intervention had no effect. The exception is a release while other message
+    // interventions are active, because it may cancel a hold that is still waiting for its message.
     else if (intervention.kind !== 'message' || !kernel.touched?.any)
       this.finalizedWarnings.push(this.warning(intervention, whyIneffective(intervention, kernel)));
   }
@@ -162,7 +177,11 @@ export class InterventionMonitor implements Observer {
       });
   }
 
-  /** Records a lost quorum before the next intervention can repair it. */
+  /**
+   * Checks the pending changes of voters, and records a warning for any that has cost its service
+   * the quorum. This runs before each intervention, because the intervention might restore the
+   * quorum.
+   */
   private reviewVoterChanges(): void {
     for (const [service, change] of this.pendingVoterChanges) {
       const warning = this.quorumLost(change);
@@ -180,7 +199,8 @@ export class InterventionMonitor implements Observer {
 
   private overdue(change: VoterChange): InterventionWarning | null {
     const { kernel } = this;
-    const isOverdue = kernel.now - change.request.at >= OVERDUE && !isFinished(change, kernel);
+    const isOverdue =
+      kernel.now - change.request.at >= OVERDUE_AFTER && !isFinished(change, kernel);
     return isOverdue ? this.warning(change.request, ['unfinished']) : null;
   }
 

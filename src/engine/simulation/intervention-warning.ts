@@ -1,10 +1,14 @@
 import type { Micros } from '../model.ts';
 import type { Intervention } from '../scenario/types.ts';
 
+/**
+ * The reason why an intervention had no effect or went wrong. `hosts` below refers to that field of
+ * `InterventionWarning`.
+ */
 export type InterventionCause =
-  /** What it asks for holds already, such as a cut of a link that is cut. */
+  /** The requested state already holds, as when cutting a link that is already cut. */
   | 'already-so'
-  /** There is no fault for it to end, such as a restart of a running host. */
+  /** The fault to be repaired does not exist, as when restarting a running host. */
   | 'nothing-to-undo'
   /** No service runs on `hosts`. */
   | 'no-replica'
@@ -14,18 +18,24 @@ export type InterventionCause =
   | 'not-raft'
   | 'no-leader'
   | 'no-message'
-  /** The leader gave up its transfer to `hosts`. */
+  /** The leader aborted its leadership transfer to `hosts`. */
   | 'aborted'
-  /** The change of leader or voters is still waiting, long after it was asked for. */
+  /** A change of leader or voters is still unfinished, long after it was requested. */
   | 'unfinished'
-  /** The new voters lack a quorum without `hosts`, although the former voters would have one. */
+  /**
+   * The new voters have no quorum because `hosts` are unreachable, although the previous voters
+   * would have had a quorum.
+   */
   | 'quorum-lost';
 
-/** An intervention that had no effect, or not the intended one. */
+/** A warning about an intervention that had no effect, or did not have the intended effect. */
 export interface InterventionWarning {
   readonly kind: Intervention['kind'];
   readonly at: Micros;
-  /** Its index in the resolved scenario's timeline. Absent for an action of the user. */
+  /**
+   * The intervention's index in the resolved scenario's timeline. It is absent if the user made the
+   * intervention.
+   */
   readonly entry?: number;
   readonly cause: InterventionCause;
   readonly hosts: readonly string[];

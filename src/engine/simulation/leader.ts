@@ -3,7 +3,10 @@ import type { Simulation } from './simulation.ts';
 
 type Running = Pick<Simulation, 'scenario' | 'replicas'>;
 
-/** The hosts that believe that they lead `service`, or any service. The latest comes first. */
+/**
+ * Returns the hosts that believe they are the leader of `service`, or of any service if none is
+ * given. The most recent leader comes first.
+ */
 export function leadersOf({ scenario, replicas }: Running, service?: string): string[] {
   const index = service === undefined ? undefined : Object.keys(scenario.services).indexOf(service);
   return leadersAmong(replicas, index).map(({ host }) => scenario.hosts[host]!.id);

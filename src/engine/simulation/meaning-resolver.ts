@@ -1,6 +1,15 @@
 /**
- * Gives each intervention with a meaning its machine and its time, when the run reaches it. Interventions keep their
- * order, so those behind an unresolved one wait too. The first that waits goes through each `Phase` in turn.
+ * Chooses the host and the time for each intervention that has a meaning, when the run reaches it.
+ *
+ * A meaning describes an intervention by its intent, such as "crash whichever host leads" or
+ * "strike when this payment reaches its second replica". Such a point in a payment's progress is
+ * called a stop. A replay in another mode may elect another leader or take another time, so the
+ * recorded host and time are used only if the meaning cannot be resolved.
+ *
+ * Interventions keep their order, so all that come after an unresolved intervention wait for it.
+ * The first waiting intervention goes through each `Phase` in turn. The caller runs the simulation
+ * up to `decidesAt`, calls `decide`, and repeats. Looking ahead is done on a clone of the kernel,
+ * so it never affects the run.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Micros } from '../model.ts';
@@ -18,36 +27,57 @@ export interface ResolverPort {
   schedule(intervention: PlainIntervention): void;
 }
 
-/** The time at which an intervention is played, and whether its stop was found. */
+/**
+ * The time at which an intervention is applied, and whether that time is at the payment stop that
+ * the intervention asked for.
+ */
 interface Timing {
   readonly at: Micros;
   readonly isAtStop: boolean;
 }
 
 /**
- * - `leader`: shortly before a fault that remembers who led, hand the leadership back to that machine. Others skip this.
- * - `time`: choose when it strikes, which may mean looking ahead for a payment's stop.
- * - `machine`: just before that time, choose whom it hits, and schedule it.
+ * The steps in resolving an intervention, in order.
+ * - `leader`: if the fault records which host was the leader when it was made, transfer the
+ *   leadership back to that host shortly before the fault. Other interventions skip this step.
+ * - `time`: choose when the intervention is applied, which may require looking ahead for a
+ *   payment's stop.
+ * - `machine`: just before that time, choose the target host and schedule the intervention.
  */
 type Phase = 'leader' | 'time' | 'machine';
 
-/** Looking for a stop goes no further past it than this. */
-const STRIDE: Micros = 10_000;
-/** A request in a waiting room has no deadline. */
+/**
+ * The step by which the look-ahead advances while it searches for a payment's stop, and so the most
+ * by which it can overshoot.
+ */
+const LOOK_AHEAD_STEP: Micros = 10_000;
+/**
+ * The longest time to look ahead for a payment's stop. The limit is needed because a request in a
+ * waiting room (an admission queue) has no deadline.
+ */
 const LONGEST_WAIT: Micros = 60_000_000;
 
 export class MeaningResolver {
   resolution: Resolution = AS_LISTED;
-  /** The hosts that the faults meant for a leader have hit, in order. */
+  /** For each fault so far that was aimed at the leader, the host that it was applied to. */
   private leadersHit: readonly string[] = [];
   private listed: readonly Intervention[] = [];
-  /** When each intervention so far was, or will be, played. The others wait. */
+  /**
+   * The timing of each intervention that has been scheduled so far. The remaining interventions in
+   * `listed` are still waiting.
+   */
   private timings: readonly Timing[] = [];
-  /** What the phases `leader` and `time` have settled for the first one that waits. */
+  /**
+   * True if the first waiting intervention has completed the `leader` phase. `timing` is set once
+   * it has completed the `time` phase.
+   */
   private hasLeader = false;
   private timing: Timing | undefined;
 
-  /** `earlier` have no meaning, and are scheduled already. */
+  /**
+   * Creates a resolver for a run that already has the interventions `earlier`, which are scheduled
+   * and have no meaning.
+   */
   constructor(earlier: readonly Intervention[]) {
     this.listed = earlier;
     this.timings = earlier.map(({ at }) => ({ at, isAtStop: false }));
@@ -66,7 +96,10 @@ export class MeaningResolver {
     this.schedulePlain(port);
   }
 
-  /** The time up to which the run must be simulated before `decide`. Infinity if nothing waits. */
+  /**
+   * The time up to which the run must be simulated before `decide` is called. It is Infinity if no
+   * intervention is waiting.
+   */
   get decidesAt(): Micros {
     const { next, phase } = this;
     if (!next) return Infinity;
@@ -78,7 +111,7 @@ export class MeaningResolver {
       : 0;
   }
 
-  /** Completes one phase of the first intervention that waits. */
+  /** Completes one phase of the first waiting intervention. */
   decide(port: ResolverPort): void {
     const next = this.next!;
     if (this.phase === 'leader') {
@@ -91,7 +124,10 @@ export class MeaningResolver {
     }
   }
 
-  /** The machine that the intervention would hit now. Undefined if that is the one that it names. */
+  /**
+   * Returns the host that the intervention's meaning selects now. Returns undefined if the meaning
+   * selects no host, in which case the recorded host applies.
+   */
   hostFor({ meant }: Intervention, { scenario, kernel }: ResolverPort): string | undefined {
     if (meant?.follows !== undefined) return this.leadersHit[meant.follows];
     if (meant?.leaderOf === undefined) return undefined;
@@ -111,7 +147,10 @@ export class MeaningResolver {
     return this.timings.at(-1)?.at ?? 0;
   }
 
-  /** Interventions that were made at one instant are one action, and stay together. */
+  /**
+   * The timing of the previous intervention, if the next intervention was recorded at the same
+   * instant. Such interventions form one action, and must be applied together.
+   */
   private get sharedTiming(): Timing | undefined {
     const { length } = this.timings;
     return this.listed[length - 1]?.at === this.next?.at ? this.timings.at(-1) : undefined;
@@ -133,12 +172,16 @@ export class MeaningResolver {
     const reached = meant?.stop && this.timeOfStop(meant.stop, port);
     if (reached !== undefined && reached >= Math.max(lastAt, soonest - 1))
       return { at: reached + 1, isAtStop: true };
-    // Only a list out of order has an earlier time than the one before it.
+    // Schedule the intervention after the previous one, unless it was recorded with an earlier
+    // time, which happens only in a list that is out of order.
     const after = at >= (before?.at ?? 0) ? lastAt + 1 : 0;
     return { at: Math.max(at, after, soonest), isAtStop: false };
   }
 
-  /** Looks ahead until the payment's deadline. Undefined if it does not reach the stop by then. */
+  /**
+   * Simulates ahead on a clone, and returns the time at which the payment reaches the stop. Returns
+   * undefined if it does not reach the stop by its deadline.
+   */
   private timeOfStop(
     { client, paidAt, name }: NonNullable<Meaning['stop']>,
     { scenario, kernel }: ResolverPort,
@@ -154,13 +197,19 @@ export class MeaningResolver {
     );
     if (!payment) return undefined;
     for (;;) {
-      const stop = watch.stopsOf(history.operation(payment.id)!).find(([one]) => one === name);
+      const stop = watch
+        .stopsOf(history.operation(payment.id)!)
+        .find(([stopName]) => stopName === name);
       if (stop) return stop[1];
       if (ahead.now >= Math.min(payment.deadline, sentAt + LONGEST_WAIT)) return undefined;
-      ahead.runUntil(ahead.now + STRIDE);
+      ahead.runUntil(ahead.now + LOOK_AHEAD_STEP);
     }
   }
 
+  /**
+   * Schedules a leadership transfer to the host that was the leader when the fault was made, if
+   * another host leads now.
+   */
   private arrangeLeader(
     { at }: Intervention,
     ledBy: NonNullable<Meaning['ledBy']>,
@@ -170,7 +219,8 @@ export class MeaningResolver {
     const { scenario, kernel } = port;
     const leaderIn = ({ replicas }: Kernel) => leaderOf({ scenario, replicas }, service);
     const leader = leaderIn(kernel);
-    // Only the built-in Raft, which has `wanted` voters, can hand over.
+    // Check that the host can take over. It must be running the built-in Raft (recognized by its
+    // `wanted` method), the only protocol that can transfer leadership.
     const canLead = kernel.replicas.some(
       (replica) =>
         scenario.hosts[replica.host]!.id === host &&
@@ -179,7 +229,8 @@ export class MeaningResolver {
         replica.protocol.wanted !== undefined,
     );
     if (leader === null || leader === host || !canLead || isUnused(ledBy, scenario)) return;
-    // In the run in which the fault was made, its leader may have been elected at the last moment.
+    // Look ahead to see whether the host becomes leader anyway. In the original run, it may have
+    // been elected just before the fault.
     const ahead = kernel.clone([]);
     ahead.runUntil(at - 1);
     if (leaderIn(ahead) === host) return;
@@ -195,14 +246,15 @@ export class MeaningResolver {
     const found = this.hostFor(next, port);
     const host = found !== listedHost && listedHost !== undefined ? found : undefined;
     const { leaderOf: service, ledBy } = meant;
-    // Where the layout lacks the machine, the role is all that a fault on the leader can mean.
+    // If this scenario does not have the recorded leader's host, a fault on the leader can only
+    // mean the current leader, so a different leader is not reported as a mismatch.
     const isByRole =
       service !== undefined && port.scenario.hosts.every(({ id }) => id !== ledBy?.host);
     const isMeant = ledBy && !isByRole && !isUnused(ledBy, port.scenario);
     const other = isMeant ? otherLeader(ledBy, port) : undefined;
     const misses: Miss[] = [];
     if (meant.stop && !timing.isAtStop) misses.push('no-stop');
-    if (service !== undefined && found === undefined && elects(service, port))
+    if (service !== undefined && found === undefined && hasLeaders(service, port))
       misses.push('no-leader');
     if (other) misses.push('other-leader');
     if (service !== undefined) this.leadersHit = [...this.leadersHit, found ?? listedHost!];
@@ -218,23 +270,26 @@ export class MeaningResolver {
   }
 }
 
-/** True if this run's strategy puts the service on other machines. */
+/** Returns true if the host exists in this scenario but does not run the service. */
 const isUnused = (
   { service, host }: NonNullable<Meaning['ledBy']>,
   { services, hosts }: Scenario,
 ) => hosts.some(({ id }) => id === host) && !services[service]!.hosts.includes(host);
 
-/** Undefined if `host` leads, or if the service has no leaders in this mode. */
+/**
+ * Describes who leads instead of `host`. The result has no `leader` if the service has no leader
+ * now. Returns undefined if `host` leads, or if the service's mode has no leaders.
+ */
 function otherLeader(
   { service, host }: NonNullable<Meaning['ledBy']>,
   port: ResolverPort,
 ): { leader?: string } | undefined {
   const leader = leaderOf({ scenario: port.scenario, replicas: port.kernel.replicas }, service);
   if (leader !== null) return leader === host ? undefined : { leader };
-  return elects(service, port) ? {} : undefined;
+  return hasLeaders(service, port) ? {} : undefined;
 }
 
-function elects(service: string, { scenario, kernel }: ResolverPort): boolean {
+function hasLeaders(service: string, { scenario, kernel }: ResolverPort): boolean {
   const index = Object.keys(scenario.services).indexOf(service);
   return kernel.replicas.some(
     (replica) => replica.service === index && replica.protocol.agreesBy === 'log',

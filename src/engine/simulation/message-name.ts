@@ -42,7 +42,10 @@ export function kindOfMessage(
   };
 }
 
-/** Builds an identifier for a message. Adds an index (`nth`) if earlier messages in `all` look the same. */
+/**
+ * Builds an identifier by which an intervention can target a message. An index (`nth`) is added if
+ * earlier messages in `all` have the same description.
+ */
 export function nameOfMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
   message: InFlightMessage,
@@ -50,11 +53,11 @@ export function nameOfMessage(
 ): MessageName {
   const name = kindOfMessage(scenario, message);
   const written = JSON.stringify(name);
-  const isAlike = (one: InFlightMessage): boolean =>
-    one.serves === message.serves &&
-    one.messageClass === message.messageClass &&
-    JSON.stringify(kindOfMessage(scenario, one)) === written;
-  const nth = all.filter((one) => one.id < message.id && isAlike(one)).length;
+  const isAlike = (other: InFlightMessage): boolean =>
+    other.serves === message.serves &&
+    other.messageClass === message.messageClass &&
+    JSON.stringify(kindOfMessage(scenario, other)) === written;
+  const nth = all.filter((other) => other.id < message.id && isAlike(other)).length;
   return nth > 0 ? { ...name, nth } : name;
 }
 

@@ -29,7 +29,10 @@ function migrateVersions(
   return [...others, ...own];
 }
 
-/** Builds the function that moves a replica to a new consistency mode at time `at`. `service` has the new mode. */
+/**
+ * Builds the function that moves a replica to a new consistency mode at time `at`. `service` must
+ * already be resolved for the new mode.
+ */
 export type ModeSwitch = (
   parts: FullEngineParts,
   service: ResolvedService,

@@ -3,6 +3,10 @@ import type { Observer } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { NoteRecord } from './simulation.ts';
 
+/**
+ * An observer that records every note, which is an event that a protocol reports to explain what it
+ * did.
+ */
 export class Notes implements Observer {
   readonly records: ChunkedList<NoteRecord>;
 

@@ -7,20 +7,32 @@ import type { Scenario } from '../scenario/types.ts';
 
 /** Instrumentation for reports and tests. The web app uses none of it. */
 export interface SimulationOptions {
-  /** Receives every random draw, so tests can compare delays and losses across modes. Clones do not call it. */
+  /**
+   * A callback for every random draw, with which tests compare delays and losses across modes.
+   * Clones of the simulation do not call it.
+   */
   readonly recorder?: (drawn: RecordedDraw) => void;
   /** Creates extra observers, such as invariant checkers, with access to the replicas. */
   readonly observers?: (
     replicas: () => readonly ReplicaView[],
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly RunObserver[];
-  /** Overrides the scenario's duration. If no fault heals, convergence timing starts 10 s before `end`. */
+  /**
+   * An end time that overrides the scenario's duration. If no fault is repaired, the time to
+   * converge is measured from 10 s before `end`.
+   */
   readonly end?: Micros;
-  /** False disables the measures and the event log, for a run whose figures nobody reads. */
+  /**
+   * If false, the metrics and the event log are disabled, which speeds up a run whose results are
+   * not needed.
+   */
   readonly measured?: boolean;
-  /** Replaces the run's trace, to save what recording it costs. */
+  /**
+   * A replacement for the object that computes the trace hash. Pass a `NoTrace` to save the cost of
+   * hashing.
+   */
   readonly trace?: Trace;
-  /** False disables the event log, which batch runs do not need. */
+  /** If false, the event log is disabled. Batch runs do not need it. */
   readonly chronicle?: boolean;
   /** If true, keeps every event that the protocols report, without limit. */
   readonly notes?: boolean;

@@ -1,4 +1,11 @@
-/** Follows the latest payments that were made by hand from replica to replica, and notes when each reaches its stops. */
+/**
+ * Tracks the progress of the latest payments that the user made by hand, so that the page can step
+ * through them and faults can be timed by them.
+ *
+ * A payment passes up to four points, called stops: one replica has it (`first`), a second replica
+ * has it (`second`), it is committed (`committed`), and the client gets its answer (`told`). After
+ * each step of a replica, the observer looks for the payment in that replica's log or store.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -15,7 +22,7 @@ import type {
 } from '../model.ts';
 import type { PaymentStop } from '../scenario/types.ts';
 
-/** Something that one replica did or learned. */
+/** The time at which something happened to a payment, and the replica at which it happened. */
 interface Sighting {
   readonly at: Micros;
   readonly slot: Slot;
@@ -25,26 +32,44 @@ export interface WatchedPayment {
   readonly id: OperationId;
   readonly service: number;
   readonly key: Key;
-  /** The replicas that have had it, in that order. */
+  /** The replicas that have stored the payment, in the order in which they got it. */
   holders: readonly Sighting[];
-  /** `isInherited` if a leader of a later term committed it. */
+  /**
+   * When and where the payment was first known to be committed. `isInherited` is true if a leader
+   * of a later term committed it.
+   */
   committed?: Sighting & { readonly isInherited?: boolean };
-  /** Its latest place in a log. */
+  /** The index and term of the payment's log entry, when it was last seen. */
   entry?: { readonly index: number; readonly term: number };
-  /** A later term's entry was committed without it, after which no leader can have it. */
+  /**
+   * Set once an entry of a later term has been committed without the payment. After that, no leader
+   * can have the payment.
+   */
   dropped?: Sighting;
-  /** Set once a replica has applied it. A committed payment can still be declined. */
+  /**
+   * The payment's outcome, which is set once a replica has applied it. A committed payment can
+   * still be declined.
+   */
   applied?: Outcome;
-  /** The log's committed entries before this index are other requests. */
+  /**
+   * The log index from which to search for the payment. The committed entries before this index are
+   * known to be other requests.
+   */
   searchFrom: number;
 }
 
-/** Only each client's latest is watched, and only a few clients', since each costs time at every step of a replica. */
+/**
+ * The maximum number of payments to watch, counting only the latest payment of each client. Each
+ * watched payment costs time at every step of a replica.
+ */
 const MOST_WATCHED = 4;
 
 export class PaymentWatch implements Observer {
   private payments: WatchedPayment[] = [];
-  /** By client: the latest payment that has reached a replica, even if it is no longer watched. */
+  /**
+   * For each client, its latest payment that has reached a replica, even if that payment is no
+   * longer watched.
+   */
   private latest: Readonly<Record<ClientId, OperationId>> = {};
   private replicas: readonly ReplicaView[] = [];
   private history: History | undefined;
@@ -56,23 +81,32 @@ export class PaymentWatch implements Observer {
     return copy;
   }
 
-  /** Call at the start and on every clone. */
+  /**
+   * Gives this observer the run's replicas and history. Call it at the start of a run, and again on
+   * every clone.
+   */
   attach(replicas: readonly ReplicaView[], history: History): void {
     this.replicas = replicas;
     this.history = history;
   }
 
-  /** Undefined until the payment has reached a replica. */
+  /**
+   * Returns the progress of a payment, or undefined if it has not reached a replica or is no longer
+   * watched.
+   */
   find(id: OperationId): Readonly<WatchedPayment> | undefined {
     return this.payments.find((payment) => payment.id === id);
   }
 
-  /** False if neither it nor a later payment of its client has reached a replica. */
+  /** Returns true if this payment, or a later payment of the same client, has reached a replica. */
   mayHaveArrived(id: OperationId): boolean {
     return id <= (this.latest[clientOf(id)] ?? 0);
   }
 
-  /** When the payment reached each of its stops, up to its deadline. One that timed out was never told. */
+  /**
+   * Returns the stops that the payment reached by its deadline, each with its time, in time order.
+   * A payment that timed out does not have the `told` stop.
+   */
   stopsOf({ id, outcome, why, finishedAt, deadline }: OperationRecord): [PaymentStop, Micros][] {
     const { holders = [], committed } = this.find(id) ?? {};
     const times: [PaymentStop, Micros | undefined][] = [
@@ -91,7 +125,7 @@ export class PaymentWatch implements Observer {
     const { service, protocol, state } = this.replicas[slot]!;
     const searchFrom = protocol.facts(state!).commitIndex + 1;
     const payment = { id, service, key: op.key, holders: [], searchFrom };
-    const others = this.payments.filter((one) => clientOf(one.id) !== client);
+    const others = this.payments.filter((other) => clientOf(other.id) !== client);
     this.payments = [...others.slice(1 - MOST_WATCHED), payment];
     this.latest = { ...this.latest, [client]: id };
   }
@@ -107,9 +141,12 @@ export class PaymentWatch implements Observer {
     }
   }
 
-  /** Without a log, only the coordinator's reply shows that enough replicas have it. */
+  /**
+   * Marks a payment as committed when a replica replies `ok`. In a protocol without a log, the
+   * coordinator's reply is the only sign that enough replicas have the payment.
+   */
   responded(at: Micros, slot: Slot, id: OperationId, { outcome }: Reply): void {
-    const payment = outcome === 'ok' && this.payments.find((one) => one.id === id);
+    const payment = outcome === 'ok' && this.payments.find((watched) => watched.id === id);
     if (payment) payment.committed ??= { at, slot };
   }
 
@@ -130,7 +167,10 @@ function follow(payment: WatchedPayment, replica: ReplicaView, at: Micros, isKno
     payment.holders = [...payment.holders, { at, slot }];
 }
 
-/** Undefined without a log. Also notes what the replica's commit index says of the payment. */
+/**
+ * Returns true if the payment is in the replica's log, or undefined if the protocol has no log. It
+ * also marks the payment as committed or dropped if the replica's commit index shows that.
+ */
 function isInLog(payment: WatchedPayment, replica: ReplicaView, at: Micros): boolean | undefined {
   const { protocol, slot } = replica;
   const log = protocol.log?.(replica.state!);

@@ -1,4 +1,7 @@
-/** The components of a simulation. The app starts with only those that Raft needs, and lazy-loads the rest. */
+/**
+ * Lists the components from which a simulation is built. The page starts with only the components
+ * that Raft needs, and lazy-loads the rest.
+ */
 import type { KindOf } from '../datatypes/record.ts';
 import { allWallets } from '../datatypes/wallet/record.ts';
 import type { CallsFor } from '../kernel/calls.ts';
@@ -31,8 +34,8 @@ interface PartsOf<P extends RunningRecord> {
 }
 
 /**
- * The engine's full set of components. Unlike the Raft-only set, it supports mode switches, retransmission and
- * interventions on single messages.
+ * The engine's full set of components. Unlike the Raft-only set, it supports mode switches,
+ * retransmission and interventions on single messages.
  */
 export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly refusedBy: typeof refusedBy;
@@ -62,7 +65,10 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** Null: this reduced engine has only one data type (wallets), so it need not check requests against types. */
+  /**
+   * This is null because the Raft-only engine has just one data type (wallets), and so need not
+   * check requests against types.
+   */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

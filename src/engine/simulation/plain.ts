@@ -1,15 +1,21 @@
-/** Resolves the opening's scenario without validation, so that it can run before the validator has loaded. */
+/**
+ * Resolves the scenario that the page shows first, without validating it, so that it can run before
+ * the validator has loaded.
+ */
 import { mumbai } from '../scenario/library/mumbai.ts';
 import { plainParts } from './plain-parts.ts';
 import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
 
-/** Resolves a run of the unmodified `mumbai` scenario. Null for any other run, which needs `resolveScenario`. */
+/**
+ * Returns the scenario of a run that uses the unmodified `mumbai` scenario. Returns null for any
+ * other run, which needs `resolveScenario`.
+ */
 export function plainScenario(run: Run): Scenario | null {
   if (run.scenario !== mumbai.name || run.settings.length > 0) return null;
   return withMode(mumbai, run.mode);
 }
 
-const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
+const FULL_ENGINE_INTERVENTIONS: ReadonlySet<Intervention['kind']> = new Set([
   'members',
   'takeover',
   'transfer',
@@ -23,12 +29,15 @@ const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
   'resend',
 ]);
 
-/** True if the intervention needs code that the small Raft-only engine lacks, such as for a mode switch. */
+/**
+ * Returns true if the intervention needs code that the small, Raft-only engine lacks, as a mode
+ * switch does.
+ */
 export const interventionNeedsFullEngine = ({
   kind,
   meant,
 }: Pick<Intervention, 'kind' | 'meant'>): boolean =>
-  BEYOND_PLAIN.has(kind) || meant?.ledBy !== undefined;
+  FULL_ENGINE_INTERVENTIONS.has(kind) || meant?.ledBy !== undefined;
 
 /** Returns the run's resolved scenario if the small, Raft-only engine can simulate it. Otherwise returns null. */
 export function plainRaft(run: Run): Scenario | null {

@@ -1,4 +1,7 @@
-/** Connects services' adaptive consistency policies (protocol/policy/) to a run. */
+/**
+ * Connects the services' policies to a run. A policy is a list of rules that change a replica's
+ * behaviour under load or faults (see protocol/policy/).
+ */
 import { PolicyLog } from '../event-log/policy-log.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Protocol, ProtocolTypes } from '../model.ts';

@@ -4,7 +4,10 @@ import type { Key, Micros } from '../model.ts';
 import { ruleOf } from '../protocol/policy/notes.ts';
 import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
 
-/** A replica that can serve a read now. `age` is the staleness bound that its reply would report, if any. */
+/**
+ * The status of a replica that can serve a read now. `age` is the staleness bound that its reply
+ * would report, if any.
+ */
 export interface ReplicaReadStatus {
   readonly age?: Micros;
 }

@@ -1,4 +1,8 @@
-/** Completes a new intervention with what it means in the run on screen. */
+/**
+ * Records the intent (the meaning) of an intervention that the user has just made, such as which
+ * host was the leader at that time. A replay in another mode can then apply the intervention in the
+ * equivalent situation. meaning-resolver.ts does that.
+ */
 import { asPlayed } from '../scenario/meaning.ts';
 import type { Intervention, Meaning } from '../scenario/types.ts';
 import { leaderOf } from './leader.ts';
@@ -6,13 +10,15 @@ import { PaymentWatch } from './payment-watch.ts';
 import { repairInterventions } from './repair-all.ts';
 import type { Simulation } from './simulation.ts';
 
+/** What the user is looking at when making an intervention. */
 export interface MeaningScope {
-  /** The service on screen. */
+  /** The id of the service that the page is showing. */
   readonly service: string;
-  /** True while the user steps through a payment. */
+  /** True while the user is stepping through the progress of a payment. */
   readonly isStepping: boolean;
 }
 
+/** The kind of intervention that repairs each kind of host fault. */
 export const REPAIR_OF = { crash: 'restart', pause: 'resume' } as const;
 
 const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
@@ -26,14 +32,18 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
   'storm',
 ]);
 
-/** Without a `scope`, as in a lesson, only a repair gains a meaning. */
+/**
+ * Returns the intervention with its intent recorded in `meant`. Without a `scope`, as in a lesson,
+ * only a restart or a resume gets a new intent, which links it to the fault that it repairs.
+ */
 export function withMeaning(
   simulation: Simulation,
   intervention: Intervention,
   scope?: MeaningScope,
 ): Intervention {
   const { leaderOf: service } = intervention.meant ?? {};
-  // The page's picture may be a moment old.
+  // Look up the leader in the simulation, because the leader that the page showed may be slightly
+  // out of date.
   const host = service === undefined ? null : leaderOf(simulation, service);
   const meant: Meaning = {
     ...intervention.meant,
@@ -49,22 +59,30 @@ export function withMeaning(
 const played = ({ run, resolution }: Simulation): Intervention[] =>
   run.interventions.map((intervention, index) => asPlayed(intervention, index, resolution));
 
+/**
+ * If the intervention repairs a fault that was aimed at the leader, returns a reference to that
+ * fault, so that a replay repairs the same host.
+ */
 function faultFollowed(simulation: Simulation, repair: Intervention): Meaning {
   if (repair.kind !== 'restart' && repair.kind !== 'resume') return {};
   const all = played(simulation);
   const fault = all.findLast(
-    (one) =>
-      (one.kind === 'crash' || one.kind === 'pause') &&
-      REPAIR_OF[one.kind] === repair.kind &&
-      one.host === repair.host,
+    (candidate) =>
+      (candidate.kind === 'crash' || candidate.kind === 'pause') &&
+      REPAIR_OF[candidate.kind] === repair.kind &&
+      candidate.host === repair.host,
   );
   const follows = all.filter(({ meant }) => meant?.leaderOf !== undefined).indexOf(fault!);
   return follows < 0 ? {} : { follows };
 }
 
-/** Who leads matters to a fault that hits a healthy system, and to one that hits the leader. */
+/**
+ * Records the current leader in a fault's meaning, if the leader's identity matters. It matters if
+ * the fault hits the leader, or if the system has no other fault.
+ */
 function leaderMet(simulation: Simulation, fault: Intervention, service: string): Meaning {
-  // Where the voters are a setting, who leads is part of the strategy, and handing back would promote a standby.
+  // Record no leader if the scenario chooses the voters. The leader is then part of the design
+  // under test, and transferring the leadership back in a replay would promote a standby.
   if (simulation.scenario.services[service]?.raft?.members) return {};
   const host = FAULTS.has(fault.kind) ? leaderOf(simulation, service) : null;
   if (host === null || simulation.run.interventions.at(-1)?.at === fault.at) return {};
@@ -75,7 +93,11 @@ function leaderMet(simulation: Simulation, fault: Intervention, service: string)
   return matters ? { ledBy: { service, host } } : {};
 }
 
-/** Nothing unless time stands exactly at a stop, or has moved on only by interventions at it. */
+/**
+ * If the run is paused exactly at a stop (a point in a payment's progress, such as its commit),
+ * returns that stop as the intervention's meaning. An intervention that directly follows another
+ * inherits that intervention's stop.
+ */
 function stopReached(simulation: Simulation): Meaning {
   const { now, run, scenario } = simulation;
   const all = played(simulation);

@@ -1,4 +1,7 @@
-/** Computes the interventions that repair all active faults. Timed message loss is left to expire. */
+/**
+ * Computes the interventions that repair all active faults. A storm (a timed period of delay and
+ * loss on a link) is left to end by itself.
+ */
 import { setPath } from '../scenario/set-path.ts';
 import type { SetWhat } from '../scenario/set-path.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';

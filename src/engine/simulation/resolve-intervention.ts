@@ -1,3 +1,8 @@
+/**
+ * Converts an intervention to the form that the kernel uses, in which hosts, links, clients and
+ * services are indexes instead of names.
+ */
+
 import type { HostPair } from '../kernel/pairs.ts';
 import type { ResolvedIntervention, ModeTransition } from '../kernel/spec.ts';
 import { operationId } from '../model.ts';
@@ -194,7 +199,8 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home, stationary } = scenario.clients[client]!;
-      // The client relocates to its new host's site, or to its own original site if this is its original host.
+      // Move the client to its new host's site. A stationary client, or a client that returns to
+      // its original host, uses its own original site instead.
       const place = position(scenario.sites, stationary || host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

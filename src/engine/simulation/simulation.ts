@@ -50,9 +50,15 @@ export interface Faults {
   readonly hosts: Readonly<Record<string, HostFault>>;
   /** Maps each moved client to its current host. */
   readonly moved: Readonly<Record<string, string>>;
-  /** Maps each client that has routed around a cut to the host that it asks now. Absent if there is none. */
+  /**
+   * Maps each client that has routed around a cut to the host that it now sends its requests to. It
+   * is absent if no client has done so.
+   */
   readonly rerouted?: Readonly<Record<string, string>>;
-  /** The faults that target individual messages. Undefined until the first such intervention. */
+  /**
+   * The faults that target individual messages. It is undefined until the run has such an
+   * intervention.
+   */
   readonly messages?: MessageFaults;
 }
 
@@ -63,7 +69,10 @@ interface MessageFaults {
   readonly inVain: readonly Micros[];
 }
 
-/** State of a link that an intervention has degraded, or that is in a storm (a period of added delay and loss). */
+/**
+ * The state of a network link that an intervention has degraded, or that is in a storm (a period of
+ * added delay and loss).
+ */
 export interface FibreFault {
   /** Probability that a message entering the link is lost, excluding storm losses. */
   readonly loss: number;
@@ -86,22 +95,38 @@ export interface HostFault {
 interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
-  /** For each host, the latest second in which it was asked for work. Valid until the simulation advances. */
+  /**
+   * For each host, the work that arrived in the latest second in which it had any, with a link to
+   * earlier seconds. The data is valid only until the simulation advances.
+   */
   readonly offered: readonly (Readonly<OfferedWork> | null)[];
-  /** Requests per second that the waiting room lets through; 0 means no limit. */
+  /**
+   * The requests per second that the waiting room (an admission queue in front of the service) lets
+   * through. A rate of 0 means no limit.
+   */
   readonly rate: number;
   readonly waiting: number;
   /** The clients that are still retrying a request whose first attempt went unanswered. */
   readonly retrying: readonly ClientId[];
-  /** Number of workload requests skipped because their client was still retrying an earlier one. */
+  /**
+   * The number of workload requests that were skipped because their client was still retrying an
+   * earlier request.
+   */
   readonly skipped: number;
 }
 
 export interface Simulation {
   readonly run: Run;
-  /** Whom and when the interventions with a meaning have hit so far, where that is not as they are listed. */
+  /**
+   * The interventions so far that were applied to another host or at another time than recorded, or
+   * whose target was not found. This happens when an intervention names its target by role, such as
+   * "the leader".
+   */
   readonly resolution: Resolution;
-  /** The run with the machines and the times that its interventions hit. It lacks those that are not resolved yet. */
+  /**
+   * The run with each intervention's host and time replaced by those that were actually used.
+   * Interventions whose target has not been chosen yet are left out.
+   */
   readonly played: Run;
   readonly scenario: Scenario;
   /** Time of the last event processed, or the last `runUntil` target. */
@@ -110,7 +135,7 @@ export interface Simulation {
   /** Message counts so far, including client requests and replies. */
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   runUntil(t: Micros): void;
-  /** Time of the next event or scripted intervention, or Infinity if there is none. */
+  /** Returns the time of the next event or scripted intervention, or Infinity if there is none. */
   nextAt(): Micros;
   /** Schedules an intervention for a future time. Returns null, or the reason for rejecting it. */
   intervene(intervention: Intervention): InterventionRefusal | null;
@@ -119,13 +144,16 @@ export interface Simulation {
    * passed.
    */
   replay(intervention: Intervention): void;
-  /** Adds an observer of all that happens from now on. */
+  /** Adds an observer, which is notified of everything that happens from now on. */
   watch(observer: RunObserver): void;
   clone(): Simulation;
-  /** This simulation's own observer of a class: in a clone, the copy. */
+  /**
+   * Returns this simulation's observer of the given class. On a clone, this is the clone's own copy
+   * of the observer.
+   */
   observer<T extends RunObserver>(kind: abstract new (...given: never[]) => T): T | undefined;
   traceHash(): string;
-  /** The first 32 bits of the trace hash, unsigned. Stored in share links. */
+  /** Returns the first 32 bits of the trace hash, unsigned. Share links store this number. */
   prefixHash(): number;
 
   readonly history: readonly OperationRecord[];
@@ -136,9 +164,12 @@ export interface Simulation {
   operation(id: OperationId): OperationRecord | undefined;
   /** Protocol events reported by replicas. Empty unless the simulation was created with the `notes` option. */
   readonly notes: readonly NoteRecord[];
-  /** The latest time without a leader. Undefined if the event log is off, and in the small engine of the first load. */
+  /**
+   * Returns the latest period in which the service had no leader. Returns undefined if the event
+   * log is off, or in the Raft-only engine that the page loads first.
+   */
   leaderlessGap(service: string): LeaderlessGap | undefined;
-  /** Times of protocol events and of leader changes. Empty if the event log is off. */
+  /** The times of protocol events and of leader changes. It is empty if the event log is off. */
   readonly moments: Pick<
     Moments,
     | 'times'
@@ -152,7 +183,10 @@ export interface Simulation {
     | 'deposed'
     | 'doubleVote'
   >;
-  /** Which replica has, or once had, each write. Throws if the event log is off. */
+  /**
+   * A record of which replicas have, or once had, each write. Reading this property throws if the
+   * event log is off.
+   */
   readonly writes: Pick<WriteRecorder, 'latestMarks' | 'covers' | 'ofService' | 'ofReplica'>;
   /** Every change that an adaptive consistency policy has made so far, oldest first. */
   readonly policyChanges: readonly PolicyChange[];
@@ -161,8 +195,8 @@ export interface Simulation {
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
   /**
-   * The run's metrics, limited to the keys in `part` if given. Message counts, samples and convergence always cover all
-   * keys.
+   * Returns the run's metrics, limited to the keys in `part` if it is given. Message counts,
+   * samples and convergence always cover all keys.
    */
   measures(part?: KeySubset): Measures;
   session(client: ClientId): SessionStatus;
@@ -171,53 +205,83 @@ export interface Simulation {
   readonly replicas: readonly ReplicaView[];
   facts(slot: number): ReplicaFacts | undefined;
   held(slot: number, key: Key): Value | undefined;
-  /** What a key holds before its first write. */
+  /** Returns what a key holds before its first write. */
   initialContent(service: string, key: Key): Content;
-  /** Display form of a key's content, or null if the key holds a plain rupee balance. */
+  /**
+   * Returns a key's content in a form for display, or null if the key holds a plain rupee balance.
+   */
   show(service: string, key: Key, content: Content): DisplayValue | null;
-  /** For a mergeable key: true if merging `other` into `content` would change the visible value. */
+  /**
+   * Returns true if the key is a CRDT and merging `other` into `content` would change the visible
+   * value.
+   */
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
   /**
-   * How each replica would answer a read of `key` now, including any staleness bound, or null if it would refuse.
-   * Indexed like `replicas`.
+   * Predicts how each replica would answer a read of `key` now. The result is indexed like
+   * `replicas`. An entry holds any staleness bound, or is null if the replica would refuse.
    */
   readStatuses(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
-  /** The newest value that this replica stores as a hint for another replica. */
+  /** Returns the newest value of `key` that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;
   /**
-   * True if built with the full engine rather than the Raft-only one. Only the full engine can switch a service's mode.
+   * True if the simulation uses the full engine and not the Raft-only engine. Only the full engine
+   * can switch a service's mode.
    */
   readonly whole: boolean;
   mode(service: string): Mode;
-  /** The hosts that store `key`. */
+  /** Returns the hosts that store `key`. */
   replicaHosts(service: string, key: Key): readonly string[];
-  /** The sets of hosts that vote on `key`, as seen by the hosts in `among`. Each set must reach a majority. */
+  /**
+   * Returns the groups of hosts that vote on `key`, as seen by the hosts in `among`. A decision
+   * needs a majority of each group.
+   */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
-  /** Whether each host in `joined` could read and write if that group were cut off from the rest. Null for Raft. */
+  /**
+   * Returns whether each host in `joined` could read and write if that group were cut off from the
+   * rest. Returns null for Raft.
+   */
   abilities(
     service: string,
     key: Key,
     joined: readonly string[],
   ): readonly ReadWriteAbility[] | null;
-  /** When the replica's timer was set and when it fires, in simulated time. Undefined unless it is running. */
+  /**
+   * Returns when a replica's timer was set and when it fires, in simulated time. Returns undefined
+   * if the timer is not running.
+   */
   timer(
     slot: number,
     name: string,
   ): { readonly setAt: Micros; readonly deadline: Micros } | undefined;
-  /** The replica's internal state for display, or undefined while it is down. */
+  /** Returns the replica's internal state for display, or undefined while it is down. */
   inside(slot: number): ReplicaInspection | undefined;
-  /** The blocks of a service's running replicas, by host. Empty unless it runs a blockchain protocol. */
+  /**
+   * Returns the blocks of a service's running replicas, by host. The map is empty unless the
+   * service runs a blockchain protocol.
+   */
   blocks(service: string): ReadonlyMap<string, ReplicaBlocks>;
-  /** Messages in flight, plus those lost within the last `recentDeaths` (at most 2 s). */
+  /**
+   * Returns the messages in flight, plus those lost within the last `recentDeaths` microseconds (at
+   * most 2 s).
+   */
   flights(recentDeaths: Micros): readonly Flight[];
   /** Number of inputs queued or in progress at each host; 0 for hosts with no service time. */
   readonly queues: readonly number[];
   readonly congestion: Congestion;
-  /** What `countOutcomes` reads. Valid until the simulation advances. */
+  /**
+   * The data on requests from which `countOutcomes` computes its counts. It is valid only until the
+   * simulation advances.
+   */
   readonly requests: RequestSource;
-  /** The operation id of this request's first attempt; undefined if the request was never retried. */
+  /**
+   * Returns the operation id of this request's first attempt, or undefined if the request was never
+   * retried.
+   */
   firstTry(id: OperationId): OperationId | undefined;
-  /** By link: the position of its cut, in thousandths of its length, or -1 if it is intact. */
+  /**
+   * For each network link, the position of its cut in thousandths of its length, or -1 if the link
+   * is intact.
+   */
   readonly cuts: readonly number[];
   /** Active faults other than link cuts and crashes. */
   readonly faults: Faults;

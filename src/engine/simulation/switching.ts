@@ -5,7 +5,10 @@ import type { EngineParts } from './plain-parts.ts';
 import type { Switching } from './resolve-intervention.ts';
 import { drawsOf } from './topology.ts';
 
-/** For a switch of mode in mid-run: finds the new protocol, and how its replicas take over from the old ones. */
+/**
+ * Returns a function that prepares a switch of mode during a run. That function finds the new
+ * protocol, and builds the transition that converts each replica to it.
+ */
 export function switchingOf(scenario: Scenario, seed: number, parts: EngineParts): Switching {
   return (id, mode, at) => {
     if (!hasFullEngine(parts)) throw new Error('modes are switched with the whole engine only');

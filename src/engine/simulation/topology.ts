@@ -49,8 +49,7 @@ function mergingIn(
       ),
     );
   const apart = keysWhere(
-    ({ join, storedResult: recordedOutcome }) =>
-      join !== undefined || recordedOutcome !== undefined,
+    ({ join, storedResult }) => join !== undefined || storedResult !== undefined,
   );
   if (apart.size === 0) return { merges: null };
   return {
@@ -91,7 +90,10 @@ function serviceSpec(
   return { id: service.id, protocol: wrapped, replicas };
 }
 
-/** The largest clock drift that is safe under every protocol the service could switch to. */
+/**
+ * Returns the largest clock drift that is safe under every protocol that the service could switch
+ * to.
+ */
 function driftBoundOf(service: ResolvedService, scenario: Scenario, parts: EngineParts): number {
   const bounds = Object.values(parts.protocols).map(({ name, driftBound }) =>
     driftBound ? driftBound(protocolSetup(service, scenario, { protocol: name })) : Infinity,
@@ -137,7 +139,11 @@ function networkOf(
   return { sites: sites.length, fibres, paths, detectionDelay, bytes };
 }
 
-/** A client keeps to its `usual` replica if none is nearer, or none in reach. `turn` picks among equally near ones. */
+/**
+ * Returns a function that chooses which replica a client sends its requests to. The client keeps
+ * its `usual` replica if no other is nearer, or if none is reachable. `turn` spreads clients over
+ * replicas that are equally near.
+ */
 function routerOf(
   { sites, fibres }: NetworkSpec,
   slots: World['slots'],
@@ -201,7 +207,9 @@ export function buildTopology(scenario: Scenario, seed: number, parts: EnginePar
   const clients = scenario.clients.map((client, index): ClientConfig => {
     const service = serviceIndex(client.service);
     const host = hostIndex(client.host);
-    const slot = slots.findIndex((each) => each.service === service && each.host === host);
+    const slot = slots.findIndex(
+      (candidate) => candidate.service === service && candidate.host === host,
+    );
     const { retry } = scenario.services[client.service]!;
     return {
       ...(retry && { retry }),
@@ -228,12 +236,12 @@ export function buildTopology(scenario: Scenario, seed: number, parts: EnginePar
     sites: scenario.sites.length,
     fibres: network.fibres,
     slots,
-    services: resolved.map((each, service) => ({
-      name: each.id,
+    services: resolved.map((resolvedService, service) => ({
+      name: resolvedService.id,
       agreesBy: services[service]!.protocol.agreesBy,
       slots: slots.flatMap((slot, at) => (slot.service === service ? [at] : [])),
-      keys: Object.keys(each.initial),
-      driftBound: driftBoundOf(each, scenario, parts),
+      keys: Object.keys(resolvedService.initial),
+      driftBound: driftBoundOf(resolvedService, scenario, parts),
     })),
     clientSlots: clients.map(({ slot }) => slot),
     ...mergingIn(resolved, parts),

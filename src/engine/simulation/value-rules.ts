@@ -3,7 +3,10 @@ import { ByKey } from '../history/by-key.ts';
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { EngineParts } from './plain-parts.ts';
 
-/** The rules of the keys that hold one number. The other kinds of data have invariants of their own. */
+/**
+ * Returns the initial value and the update function of each key that holds a single number, which
+ * the checker uses to verify amounts. Other kinds of data are checked by their own invariants.
+ */
 export function valueRulesOf(
   services: readonly ResolvedService[],
   parts: Pick<EngineParts, 'kindsOf'>,

@@ -1,4 +1,7 @@
-/** Follows a leadership transfer or membership change of a Raft service until it has finished. */
+/**
+ * Functions for tracking a Raft service's leadership transfer or membership change until it has
+ * finished.
+ */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
@@ -24,7 +27,10 @@ export const votersOf = (replicas: readonly ReplicaView[]): Groups =>
 export const isLeader = ({ state, paused, protocol }: ReplicaView): boolean =>
   state !== undefined && !paused && protocol.facts(state).role === 'leader';
 
-/** True if the requested replica leads, or a leader has committed the requested voters. */
+/**
+ * Returns true if the requested replica has become leader, or if a leader has committed the
+ * requested voters.
+ */
 export function isFinished({ request }: VoterChange, kernel: Kernel): boolean {
   return replicasOf(kernel, request.service)
     .filter(isLeader)
@@ -44,7 +50,11 @@ const hasQuorum = (side: readonly ReplicaView[], groups: Groups): boolean =>
     isMajority(side.filter(({ id }) => group.includes(id)).length, group.length),
   );
 
-/** The unreachable voters that stop the service, if the former voters could have gone on without them. */
+/**
+ * If the service has lost its quorum because of the change, returns the new voters that are
+ * unreachable. Returns an empty list if it still has a quorum, or if the previous voters would have
+ * had none either.
+ */
 export function missingVoters(
   { request, previousVoters }: VoterChange,
   kernel: Kernel,

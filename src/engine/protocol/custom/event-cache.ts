@@ -96,7 +96,8 @@ export class EventCache {
     this.events++;
     let next = this.byInput.get(input);
     try {
-      while (next && 'method' in next) next = continuationAfter(next, calls.perform(next.method, next.json));
+      while (next && 'method' in next)
+        next = continuationAfter(next, calls.perform(next.method, next.json));
     } catch {
       // Treat a failed call as a cache miss. The interpreter will get the same error, and can
       // report its line number.

@@ -30,7 +30,8 @@ const NO_REPLICAS: readonly ReplicaId[] = [];
  * replicas answered each read, so sharing the lists saves memory.
  */
 const SINGLETON_LISTS: (readonly ReplicaId[])[] = [];
-const singletonList = (replica: ReplicaId): readonly ReplicaId[] => (SINGLETON_LISTS[replica] ??= [replica]);
+const singletonList = (replica: ReplicaId): readonly ReplicaId[] =>
+  (SINGLETON_LISTS[replica] ??= [replica]);
 
 type Reading = Extract<Coordination, { kind: 'reading' }>;
 
@@ -142,7 +143,8 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
     repairStale(step, reading, 0);
     return;
   }
-  const readFrom = answers.length === 1 ? singletonList(answers[0]!.from) : answers.map(({ from }) => from);
+  const readFrom =
+    answers.length === 1 ? singletonList(answers[0]!.from) : answers.map(({ from }) => from);
   if (shortage(required, readFrom, regionOf(config)) !== null) {
     state.coordinations.set(request.id, reading);
     return;
@@ -235,7 +237,14 @@ type Concluding = Pick<
 /** Continues an operation after its read phase, or fails it if the data exceeds the staleness limit. */
 function conclude(
   step: DynamoStep,
-  { request, startedAtWallClock, startedAt, newest, stalenessBound: boundAtStart, readFrom }: Concluding,
+  {
+    request,
+    startedAtWallClock,
+    startedAt,
+    newest,
+    stalenessBound: boundAtStart,
+    readFrom,
+  }: Concluding,
 ): void {
   const { id, op } = request;
   readIsAnswered(step, id, startedAt);

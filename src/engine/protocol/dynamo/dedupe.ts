@@ -77,4 +77,5 @@ export class RecentWrites {
   }
 }
 
-const placeOf = (row: number, count: number): number => row * WRITES_PER_CLIENT + (count % WRITES_PER_CLIENT);
+const placeOf = (row: number, count: number): number =>
+  row * WRITES_PER_CLIENT + (count % WRITES_PER_CLIENT);

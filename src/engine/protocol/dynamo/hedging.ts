@@ -24,7 +24,11 @@ export const hedgeTimersOf = (operation: OperationId) =>
  * Sets the timer for the next round of hedging, if hedging is on and a round is left. Call this
  * when a phase of the operation starts to wait for other replicas.
  */
-export function armHedge({ config, out }: DynamoStep, operation: OperationId, roundsDone = 0): void {
+export function armHedge(
+  { config, out }: DynamoStep,
+  operation: OperationId,
+  roundsDone = 0,
+): void {
   const timer = config.hedgeAfter > 0 && hedgeTimersOf(operation)[roundsDone];
   if (timer) out.setTimer(timer, config.hedgeAfter, config.hedgeAfter);
 }
@@ -48,7 +52,11 @@ export function onHedgeTimer(step: DynamoStep, operation: OperationId, round: nu
   armHedge(step, operation, round);
 }
 
-const unansweredReplicas = (step: DynamoStep, key: string, answered: readonly ReplicaId[]): ReplicaId[] =>
+const unansweredReplicas = (
+  step: DynamoStep,
+  key: string,
+  answered: readonly ReplicaId[],
+): ReplicaId[] =>
   placementOf(step, key).liveReplicas.filter(
     (replica) => replica !== step.state.self && !answered.includes(replica),
   );

@@ -23,7 +23,8 @@ export function newVersion(
 ): DynamoVersion {
   const { state } = step;
   const { key } = request.op;
-  const stamp: Stamp = fixedTime === null ? nextStamp(step, request, base) : [fixedTime, state.self];
+  const stamp: Stamp =
+    fixedTime === null ? nextStamp(step, request, base) : [fixedTime, state.self];
   dynamoAssertions.active?.stamped(step, base, stamp);
   const held = joinVectors(state.contexts.get(key) ?? NO_HISTORY, base?.vector ?? NO_HISTORY);
   // With `volatileTimestamps`, a timestamp can be lower than an earlier one. The version vector

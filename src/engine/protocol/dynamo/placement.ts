@@ -172,6 +172,7 @@ function nearestFirst(state: DynamoState, targets: readonly Target[]): readonly 
   const fallbackRank = ({ replica, owner }: Target): number =>
     replica === owner || replica === state.self ? 0 : 1;
   return targets.toSorted(
-    (a, b) => fallbackRank(a) - fallbackRank(b) || rankOf(state, a.replica) - rankOf(state, b.replica),
+    (a, b) =>
+      fallbackRank(a) - fallbackRank(b) || rankOf(state, a.replica) - rankOf(state, b.replica),
   );
 }

@@ -18,13 +18,15 @@ const byKey =
       context,
     );
 
-const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: ViewContext): boolean => mayTimeOut || mayResend;
+const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: ViewContext): boolean =>
+  mayTimeOut || mayResend;
 
 /**
  * Returns true for a write whose client already has its reply. Further acknowledgements then decide
  * only which replicas get a hint at the timeout.
  */
-const isSettled = (coordination: Coordination): boolean => coordination.kind === 'writing' && coordination.hasReplied;
+const isSettled = (coordination: Coordination): boolean =>
+  coordination.kind === 'writing' && coordination.hasReplied;
 
 /** The phase in which a coordinator or a proposer counts each kind of reply. */
 const PHASES: Partial<Record<DynamoMessage['kind'], string>> = {
@@ -41,9 +43,13 @@ const PHASES: Partial<Record<DynamoMessage['kind'], string>> = {
 function awaitedIn({ coordinations, paxos, placementConfig }: DynamoState): string[] {
   const isOver = (coordination: Coordination): boolean =>
     isSettled(coordination) ||
-    (coordination.kind === 'reading' && coordination.hasReplied && placementConfig.readRepair === 'off');
+    (coordination.kind === 'reading' &&
+      coordination.hasReplied &&
+      placementConfig.readRepair === 'off');
   return [
-    ...[...coordinations].flatMap(([id, coordination]) => (isOver(coordination) ? [] : `${coordination.kind} ${id}`)),
+    ...[...coordinations].flatMap(([id, coordination]) =>
+      isOver(coordination) ? [] : `${coordination.kind} ${id}`,
+    ),
     ...[...paxos.proposers].map(([id, { round }]) => `${round.name} ${id}`),
   ];
 }
@@ -80,10 +86,13 @@ export const dynamoView: SearchView = {
     suspected: unordered,
     coordinations: (all: ReadonlyMap<OperationId, Coordination>, context) =>
       unordered(
-        [...all].filter(([, coordination]) => mayTimeOutOrResend(context) || !isSettled(coordination)),
+        [...all].filter(
+          ([, coordination]) => mayTimeOutOrResend(context) || !isSettled(coordination),
+        ),
         context,
       ),
-    pendingCommits: (commits: object, context) => (mayTimeOutOrResend(context) ? commits : undefined),
+    pendingCommits: (commits: object, context) =>
+      mayTimeOutOrResend(context) ? commits : undefined,
     recentWrites: (writes: object, { mayResend }) => (mayResend ? writes : undefined),
   },
   replies: {

@@ -154,7 +154,10 @@ true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSe
  * Rejects the staleness settings (`reportsStaleness`, `maxAge`) unless every host stores every key,
  * which they require.
  */
-function checkStalenessSettings({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
+function checkStalenessSettings(
+  { settings, hosts }: ProtocolSetup,
+  path: string,
+): ValidationFailure | null {
   const { reportsStaleness, maxAge, n, perRegion, coordinator } =
     settings as DynamoScenarioSettings;
   const boundSetting =

@@ -25,11 +25,14 @@ const schema = v.strictObject({
   blockInterval: v.exactOptional(micros(BLOCK_INTERVAL_MIN, LIMITS.timer)),
   /** A payment is answered once its block has this many confirmations, counting the block itself. */
   confirmations: v.exactOptional(integer(1, CONFIRMATIONS_MAX)),
-  /** Relative mining power by host; 1 for a host that is not listed. */
+  /** The relative mining power of each host. A host that is not listed has a power of 1. */
   hashPower: v.exactOptional(v.record(id, integer(1, LIMITS.weight))),
   /** Interval at which a replica announces its chain's height and its mempool to its peers. */
   heartbeat: v.exactOptional(timer),
-  /** If false, a payment is broadcast once, and never passed on. */
+  /**
+   * If false, a payment is broadcast only once, by the replica that received it, and other replicas
+   * do not relay it.
+   */
   relay: v.exactOptional(v.boolean()),
 });
 type Settings = v.InferOutput<typeof schema>;
@@ -80,8 +83,12 @@ function inspect(state: NakamotoState): NakamotoInspection {
  * Time allowed for the next block to resolve a fork, in mean block intervals. Mining times are exponential, so only
  * about one block in a million (e^-14) takes longer.
  */
-const INTERVALS = 14;
+const FORK_RESOLUTION_INTERVALS = 14;
 
+/**
+ * Describes longest-chain consensus to the rest of the engine: its settings, and how to build and
+ * inspect its replicas.
+ */
 export const nakamoto = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
@@ -104,6 +111,7 @@ export const nakamoto = {
   abilities: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
   readsAlone: () => true,
   heartbeat: (setup) => Math.min(settingsIn(setup).heartbeat, settingsIn(setup).blockInterval),
-  settles: (setup) => settingsIn(setup).heartbeat + INTERVALS * settingsIn(setup).blockInterval,
+  settles: (setup) =>
+    settingsIn(setup).heartbeat + FORK_RESOLUTION_INTERVALS * settingsIn(setup).blockInterval,
   leave: ({ state }) => writtenVersions(protocol.versions(state as NakamotoState)),
 } satisfies ProtocolRecord<Settings>;

@@ -1,4 +1,7 @@
-/** Resolves a service's policy (rules that react to load and silent peers) into one replica's configuration. */
+/**
+ * Converts a service's policy into the configuration of one replica. A policy is a list of rules
+ * that change a replica's behaviour in reaction to load or to unresponsive peers.
+ */
 import { SECOND } from '../../model.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import { replicasOn } from '../record.ts';
@@ -10,7 +13,10 @@ const SILENT_AFTER: Micros = 300_000;
 export interface Rule {
   readonly minRequestsPerSecond: number | undefined;
   readonly minLateShare: number | undefined;
-  /** Matches if at least `count` of the replicas in `among` have been silent for `after`. */
+  /**
+   * A condition that matches if at least `count` of the replicas in `among` have sent nothing for
+   * the duration `after`.
+   */
   readonly silent:
     | { readonly count: number; readonly among: readonly ReplicaId[]; readonly after: Micros }
     | undefined;
@@ -27,7 +33,10 @@ export interface PolicyConfig {
   readonly lateAfter: Micros;
   readonly peers: readonly ReplicaId[];
   readonly rules: readonly Rule[];
-  /** Interval between health checks. Infinity if no policy rule tests for unresponsive peers (`silent`). */
+  /**
+   * The interval between health checks. It is Infinity if no policy rule tests for unresponsive
+   * peers (`silent`).
+   */
   readonly healthCheckInterval: Micros;
   readonly tracksLateReplies: boolean;
 }
@@ -36,8 +45,8 @@ export const activeRules = (policy: PolicySettings | undefined): readonly Policy
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
 /**
- * The interval between health checks: a third of the shortest failure-detection timeout (`silentAfter`), so that
- * reachable peers never time out.
+ * Returns the interval between health checks. It is a third of the shortest failure-detection
+ * timeout (`silentAfter`), so that reachable peers never time out.
  */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(

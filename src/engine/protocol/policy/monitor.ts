@@ -20,8 +20,8 @@ export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: MonitorInterval[];
   /**
-   * By peer: `heardAt` is when it was last heard from, and `pendingRequestTimes` holds the send times of unanswered
-   * requests.
+   * For each peer, the time at which its last message arrived. `pendingRequestTimes` holds, for
+   * each peer, the send times of the requests that it has not answered.
    */
   readonly heardAt: Micros[];
   readonly pendingRequestTimes: Map<OperationId, Micros>[];
@@ -34,7 +34,10 @@ const intervalFrom = (since: Micros): MonitorInterval => ({
   lateReplies: 0,
 });
 
-/** Creates a replica's monitor at startup. Every peer counts as just heard from. */
+/**
+ * Creates a replica's monitor at startup. Every peer is treated as if a message from it had just
+ * arrived.
+ */
 export const startMonitor = (replicas: number, now: Micros): Monitor => ({
   intervals: [intervalFrom(now)],
   heardAt: Array.from({ length: replicas }, () => now),
@@ -82,7 +85,7 @@ function closeInterval(
     }
   }
   const total = (of: keyof MonitorInterval): number =>
-    intervals.reduce((sum, one) => sum + one[of], 0);
+    intervals.reduce((sum, interval) => sum + interval[of], 0);
   const load = (total('requests') * SECOND) / Math.max(1, now - intervals[0]!.since);
   const late = total('lateReplies') / Math.max(1, total('lateReplies') + total('timelyReplies'));
   intervals.push(intervalFrom(now));
@@ -103,15 +106,15 @@ export function chooseRule(
   const isSilent = ({ count, among, after }: NonNullable<Rule['silent']>): boolean =>
     silentFor(after).filter((peer) => among.includes(peer)).length >= count;
   const rule = rules.find(
-    (one) =>
-      load >= (one.minRequestsPerSecond ?? 0) &&
-      late >= (one.minLateShare ?? 0) &&
-      (!one.silent || isSilent(one.silent)),
+    (candidate) =>
+      load >= (candidate.minRequestsPerSecond ?? 0) &&
+      late >= (candidate.minLateShare ?? 0) &&
+      (!candidate.silent || isSilent(candidate.silent)),
   );
   const after =
     rule?.silent?.after ?? Math.min(...rules.map(({ silent }) => silent?.after ?? Infinity));
   const seen = {
-    ...(rules.some((one) => one.minRequestsPerSecond !== undefined) && { load }),
+    ...(rules.some((candidate) => candidate.minRequestsPerSecond !== undefined) && { load }),
     ...(config.tracksLateReplies && { late }),
     ...(after < Infinity && { silent: silentFor(after) }),
   };

@@ -1,7 +1,10 @@
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 
-/** The measurements that a replica used to choose a policy rule. Only those that the policy needs are set. */
+/**
+ * The measurements that a replica used to choose a policy rule. Only the measurements that the
+ * policy needs are set.
+ */
 export interface Signals {
   readonly load?: number;
   readonly late?: number;
@@ -19,18 +22,24 @@ export interface RuleInForce {
   readonly delay?: Micros;
 }
 
-/** A replica's active policy rule; null if there is none or the replica is down. */
+/** Returns a replica's active policy rule, or null if no rule is active or the replica is down. */
 export const ruleOf = (state: object | undefined): RuleInForce | null =>
   state && 'policy' in state ? (state.policy as { rule: RuleInForce | null }).rule : null;
 
-/** Event: a replica's active policy rule changed. If `rule` is null, the service's own settings apply again. */
+/**
+ * Reports that a replica's active policy rule changed. If `rule` is null, the service's own
+ * settings apply again.
+ */
 export interface PolicyNote {
   readonly kind: 'policy-changed';
   readonly rule: RuleInForce | null;
   readonly seen: Signals;
 }
 
-/** A keep-alive, sent to a peer that has had no other message recently, so that silence implies a fault. */
+/**
+ * A keep-alive message. It is sent to a peer that has had no other message recently, so that a peer
+ * that receives nothing can assume a fault.
+ */
 export interface HealthCheck {
   readonly kind: 'health-check';
 }

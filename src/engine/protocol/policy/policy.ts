@@ -1,7 +1,11 @@
 /**
- * Wraps any protocol with a policy: each replica evaluates the rules independently and applies the first that matches.
- * The wrapper is part of the replica's state machine, so it sees no more than the protocol does. Its state is not
- * persisted, so a restarted replica has no active rule.
+ * Wraps any protocol with a policy, which is a list of rules that react to load, late replies or
+ * unresponsive peers. A rule can change the consistency levels, refuse requests, change the voters
+ * or force a takeover.
+ *
+ * Each replica evaluates the rules periodically and independently, and applies the first rule that
+ * matches. The wrapper is part of the replica's state machine, so it knows no more than the
+ * protocol does. Its state is not persisted, so a restarted replica has no active rule.
  */
 import type { Input, Micros, Out, Protocol, ProtocolTypes, ReplicaId } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
@@ -67,7 +71,10 @@ function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: E
   return true;
 }
 
-/** The membership change or forced takeover that a newly active rule asks for, if any. */
+/**
+ * Returns the input for the membership change or forced takeover that a newly active rule asks for,
+ * if any.
+ */
 function commandFor(
   protocol: Protocol<ProtocolTypes>,
   state: State,

@@ -27,7 +27,7 @@ interface RuleCondition {
 export interface PolicyRule {
   id: string;
   off?: boolean;
-  /** The hosts whose replicas follow the rule. Default: all. */
+  /** The hosts whose replicas follow the rule. By default, all replicas follow it. */
   hosts?: string[];
   /** If absent, the rule always matches. */
   when?: RuleCondition;

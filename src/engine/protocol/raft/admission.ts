@@ -1,4 +1,7 @@
-/** Admission control: refuses a request if a service it needs has an open circuit breaker or is at its rate limit. */
+/**
+ * Implements admission control. A request is refused if a service that it needs has an open circuit
+ * breaker or has reached its rate limit.
+ */
 import type { Call, Returned } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';
 import type { Micros, OperationId, Out } from '../../model.ts';
@@ -22,7 +25,7 @@ interface AdmissionGuards {
   readonly breaker: BreakerSettings | undefined;
   /** Rate limits in requests per second, keyed by the downstream service that the requests need. */
   readonly rateLimits: Readonly<Record<string, number>> | undefined;
-  /** True if an admitted operation may still get a reply or time out. */
+  /** Returns true if an admitted operation may still get a reply or time out. */
   readonly isUnderWay: (operation: OperationId) => boolean;
 }
 
@@ -40,17 +43,20 @@ function setBreakers(
   admission.breakers = breakers;
 }
 
-/** Returns the reason for refusing a request, or null after admitting it. */
+/**
+ * Admits a request, updates the circuit breakers and rate limits, and returns null. If the request
+ * must be refused, returns the reason instead.
+ */
 export function admitOrRefuse(
   admission: AdmissionState,
-  entrant: AdmissionRequest,
+  request: AdmissionRequest,
   { breaker, rateLimits, isUnderWay }: AdmissionGuards,
   now: Micros,
   out: Out<RaftTypes>,
 ): 'breaker-open' | 'overload' | null {
-  const { requiredServices } = entrant;
+  const { requiredServices } = request;
   const breakers = breaker
-    ? admitThroughBreakers(admission.breakers, entrant, breaker, now, isUnderWay)
+    ? admitThroughBreakers(admission.breakers, request, breaker, now, isUnderWay)
     : admission.breakers;
   if (!breakers) return 'breaker-open';
   const buckets = rateLimits

@@ -1,4 +1,8 @@
-/** AppendEntries (Raft §5.3): makes a follower's log match the leader's. */
+/**
+ * Implements AppendEntries (Raft paper, §5.3), with which the leader makes each follower's log
+ * match its own. This file has both the follower's handling of the message and the leader's
+ * handling of the reply.
+ */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import {
   agrees,
@@ -48,15 +52,16 @@ export function onAppendEntries(
     return;
   }
   const match = prevLogIndex + entries.length;
-  const isHasty = context.config.bug === 'log-not-persisted-before-reply';
-  if (isHasty) reply(state, context, from, message, match, null);
+  const repliesBeforeStoring = context.config.bug === 'log-not-persisted-before-reply';
+  if (repliesBeforeStoring) reply(state, context, from, message, match, null);
   storeEntries(state, context, prevLogIndex + 1, entries);
-  if (!isHasty) reply(state, context, from, message, match, null);
+  if (!repliesBeforeStoring) reply(state, context, from, message, match, null);
   // Commit no further than `match`: later entries may differ from the leader's log.
   state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, match));
   applyCommitted(state, context);
 }
 
+/** Makes this replica a follower of `leader` in `term`, and restarts its election timer. */
 export function follow(
   state: RaftState,
   context: RaftContext,
@@ -78,11 +83,12 @@ function storeEntries(
   entries: readonly RaftEntry[],
 ): void {
   const { log } = state;
-  // Entries covered by the snapshot are committed, so they match.
+  // Skip the entries that the snapshot covers. They are committed, so they must match.
   let agreed = Math.min(entries.length, Math.max(0, log.first + 1 - from));
   if (config.bug !== 'truncate-always') {
     while (termAt(log, from + agreed) === entries[agreed]?.term) agreed++;
-    // If the log already has all these entries, stop: a delayed message must not truncate later ones (§5.3).
+    // Stop if the log already has all these entries, because a delayed message must not truncate
+    // later entries (§5.3).
     if (agreed === entries.length) return;
   }
   const start = Math.max(from + agreed, log.first + 1);

@@ -1,13 +1,18 @@
 /**
- * What every step of a Raft replica preserves (Figures 2 and 3). run/assertions.ts switches these on, so the page's
- * bundle has only the call. A restart is not a step, so it may lower the commit index and lose what was not synced.
+ * Checks of the invariants that every step of a Raft replica must preserve (Figures 2 and 3 of the
+ * Raft paper). They are switched on by run/assertions.ts, so the page's bundle contains the call to
+ * the checks but not their code. A restart is not a step, so it may lower the commit index and lose
+ * what was not synced.
  */
 import type { FailAssertion } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
 import type { RaftConfig } from './settings.ts';
 import type { RaftState } from './state.ts';
 
-/** Called before a step. Returns the function that checks the state after it. */
+/**
+ * A function that is called before a step. It returns another function, which checks the state
+ * after the step.
+ */
 type RaftAssertions = (state: RaftState, config: RaftConfig) => (() => void) | null;
 
 export const raftAssertions: { active: RaftAssertions | null } = { active: null };
@@ -30,11 +35,13 @@ function brokenBy(before: Facts, after: Facts, { log }: RaftState): string | nul
   if (after.lastApplied > after.commitIndex) return 'only-committed-entries-are-applied';
   if (after.commitIndex > after.lastIndex) return 'commit-index-is-within-the-log';
   if (after.epoch < before.epoch) return 'epoch-never-goes-back';
-  // A replica that learns of a forced takeover adopts its term and log, whatever it had before.
+  // Skip the remaining checks if the epoch has advanced. A replica that learns of a forced takeover
+  // adopts the new leader's term and log, whatever it had before.
   if (after.epoch > before.epoch) return null;
   if (after.term < before.term) return 'term-never-goes-back';
   if (after.commitIndex < before.commitIndex) return 'commit-index-never-goes-back';
-  // By Log Matching, an entry with the same index and term stands for the whole log up to it.
+  // To check that a prefix of the log is unchanged, it is enough to check the term of its last
+  // entry (the Log Matching property).
   const keeps = (index: number, term: number): boolean =>
     index < log.first || termAt(log, index) === term;
   if (!keeps(before.commitIndex, before.commitTerm)) return 'committed-entries-stay';

@@ -7,12 +7,15 @@ import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
-/** Added to a client id to give each batch an operation id that no other request has. */
-const BATCHES = 4 * CALLERS;
+/**
+ * An offset that is added to a client id, to give each batch an operation id that no other request
+ * has.
+ */
+const BATCH_CLIENT_OFFSET = 4 * CALLERS;
 
 /** Builds the request that applies a key's queued changes as one batch. `first` is the id of the oldest change. */
 function batchOf(key: Key, first: OperationId, at: Micros): Request {
-  const client = clientOf(first) + BATCHES;
+  const client = clientOf(first) + BATCH_CLIENT_OFFSET;
   const change = { kind: 'act', name: 'batch', fields: { at } } as const;
   return { id: operationId(client, ordinalOf(first)), client, op: { f: 'update', key, change } };
 }

@@ -1,7 +1,8 @@
 /**
- * Circuit breakers (Nygard, "Release It!", 2007). After several consecutive timeouts of a service, its breaker
- * opens: new requests that need the service are refused, while those in progress still call it. After a pause it
- * is half-open and admits one trial request. A reply closes it; a timeout opens it again.
+ * Implements circuit breakers (Nygard, "Release It!", 2007). After several consecutive timeouts of
+ * a service, its breaker opens. New requests that need the service are then refused, while requests
+ * in progress still call it. After a pause, the breaker is half-open and admits one trial request.
+ * A reply to that request closes the breaker, and a timeout opens it again.
  */
 import type { Micros, OperationId } from '../../model.ts';
 import type { AwaitedCalls } from '../record.ts';
@@ -67,15 +68,16 @@ export function admitThroughBreakers(
     const breaker = breakers.get(service);
     return breaker && breaker.nextTrialAt !== null ? [[service, breaker] as const] : [];
   });
-  const bars = (breaker: Breaker): boolean =>
+  const blocksRequests = (breaker: Breaker): boolean =>
     isOpen(breaker, now) ||
     (breaker.trialRequest !== undefined && isUnderWay(breaker.trialRequest));
-  if (known.some(([, breaker]) => bars(breaker))) return null;
+  if (known.some(([, breaker]) => blocksRequests(breaker))) return null;
   if (known.length === 0) return breakers;
   // The breakers are half-open, so let this request through as a trial. Block others for another `pause`, or until the
   // trial gets a reply.
   const tried = known.map(
-    ([service, one]) => [service, { ...one, nextTrialAt: now + pause, trialRequest: id }] as const,
+    ([service, breaker]) =>
+      [service, { ...breaker, nextTrialAt: now + pause, trialRequest: id }] as const,
   );
   return new Map([...breakers, ...tried]);
 }

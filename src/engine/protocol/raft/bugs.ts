@@ -1,4 +1,7 @@
-/** Injectable bugs that the checkers must detect. In their own file, so that they can be lazy-loaded. */
+/**
+ * Lists the bugs that can be deliberately injected into Raft, all of which the checkers must
+ * detect. The lists are in their own file so that they can be lazy-loaded.
+ */
 
 /** Well-known Raft implementation bugs. Each is a one-line deviation, off by default. */
 export const RAFT_BUGS = [

@@ -28,20 +28,24 @@ import { replyToFinished, clientRequestIn, withholdingPending } from './pending-
 import type { PendingReply } from './pending-replies.ts';
 
 interface CallingState extends RaftState, AdmissionState {
-  // Clients waiting for an outcome. Leader only; cleared on stepping down.
+  // The client requests that are waiting for the outcome of their calls. Only the leader has
+  // entries, and they are cleared when it steps down.
   readonly pendingReplies: Map<OperationId, PendingReply>;
   readonly outboundCalls: OutboundCalls;
   /** The term in which this replica, as leader, last looked for pending service calls; 0 if it is not leader. */
   lastScannedTerm: number;
 }
 
-/** True for a leader that has committed an entry in its term, and so knows all earlier commits. */
-const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
+/**
+ * Returns true if the replica is a leader that has committed an entry in its term, and so knows all
+ * earlier commits.
+ */
+const isEstablishedLeader = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
 /**
- * True if the operation is in progress and sure to end: this leader is committing it, or it is waiting on a service
- * call that has a timeout.
+ * Returns true if the operation is in progress and is sure to end, because this leader is
+ * committing it or because it waits for a service call that has a timeout.
  */
 function isUnderWay({ role, outboundCalls }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
@@ -59,7 +63,10 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-/** The pending calls to `service` and the state of its circuit breaker. Null unless this replica leads. */
+/**
+ * Returns the pending calls to `service` and the state of its circuit breaker, or null if this
+ * replica is not the leader.
+ */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
   if (!state.lastScannedTerm) return null;
@@ -75,13 +82,13 @@ function afterStep(
   state: CallingState,
   now: Micros,
   out: Out<RaftTypes>,
-  forgets: boolean,
+  skipsInheritedCalls: boolean,
 ): void {
   const machine = state.machine as IdempotentState;
   const { changedKeys } = machine;
   if (changedKeys.length > 0) machine.changedKeys = [];
-  if (!leads(state)) return clearLeaderState(state, out);
-  const isNew = state.lastScannedTerm !== state.term && !forgets;
+  if (!isEstablishedLeader(state)) return clearLeaderState(state, out);
+  const isNew = state.lastScannedTerm !== state.term && !skipsInheritedCalls;
   state.lastScannedTerm = state.term;
   const keys = isNew ? raft.versions(state).map(({ key }) => key) : changedKeys;
   for (const key of keys) {
@@ -101,7 +108,10 @@ export function createCallingRaft(
   kindOf: KindOf,
   rateLimits?: Readonly<Record<string, number>>,
 ): Protocol<RaftTypes> {
-  /** Admission control: returns true if it refuses the request. A refused request has no effect. */
+  /**
+   * Applies admission control to a client request, and returns true if the request was refused. A
+   * refused request has no effect.
+   */
   const refuses = (
     state: CallingState,
     input: Input<RaftTypes>,
@@ -152,10 +162,10 @@ export function createCallingRaft(
     step(raftState, input, config, out) {
       const state = raftState as CallingState;
       const { outboundCalls } = state;
-      const { now: shown, steady = shown } = input;
+      const { now: wallClock, steady = wallClock } = input;
       const effects = withholdingPending(state.pendingReplies, state.self, out);
       const propose = (request: Request): void =>
-        raft.step(state, { kind: 'invoke', now: shown, steady, request }, config, effects);
+        raft.step(state, { kind: 'invoke', now: wallClock, steady, request }, config, effects);
       const onCallResult = (outbound: OutboundCall, answer: Returned, why?: Why): void => {
         out.note({ kind: 'call-returned', ...callNoteFields(outbound.call), answer });
         if (config.breaker)

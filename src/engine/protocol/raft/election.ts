@@ -1,4 +1,7 @@
-/** Leader election (§5.2), PreVote (dissertation 9.6) and CheckQuorum (dissertation 6.2). */
+/**
+ * Implements Raft's leader election (§5.2 of the paper), with PreVote (section 9.6 of Ongaro's
+ * dissertation) and CheckQuorum (section 6.2).
+ */
 import type { ReplicaId } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
 import type { RaftMessage, RaftNote } from './messages.ts';
@@ -24,8 +27,9 @@ export function onElectionTimeout(state: RaftState, context: RaftContext): void 
 }
 
 /**
- * Voters may campaign. So may a removed voter until its removal commits, since it may be needed to commit that change
- * (dissertation 4.2.2, Figure 4.6).
+ * Returns true if this replica may start an election. Any voter may. So may a removed voter until
+ * its removal commits, because it may be needed to commit that change (dissertation 4.2.2, Figure
+ * 4.6).
  */
 const mayCampaign = ({ self, configuration, commitIndex }: RaftState): boolean =>
   configuration.index > commitIndex || configuration.groups.some((group) => group.includes(self));
@@ -129,9 +133,10 @@ export function onRequestVote(
   const { config, out } = context;
   // A replica that recently heard from a leader refuses to vote. Leader leases are safe only because of this.
   const isSticky = config.stickyLeader && config.checkQuorum && message.term > state.term;
-  const bound = !message.transfer && (config.lease > 0 || isSticky) && hearsLeader(state, context);
-  if (message.term > state.term && !bound) adoptTerm(state, context, message.term);
-  const why = bound ? 'hears-leader' : whyNoVote(state, from, message);
+  const isLoyalToLeader =
+    !message.transfer && (config.lease > 0 || isSticky) && hearsLeader(state, context);
+  if (message.term > state.term && !isLoyalToLeader) adoptTerm(state, context, message.term);
+  const why = isLoyalToLeader ? 'hears-leader' : whyNoVote(state, from, message);
   if (why) {
     out.note({ kind: 'refused-vote', term: message.term, to: from, why });
   } else {
@@ -171,8 +176,9 @@ export function onRequestVoteReply(
 }
 
 /**
- * True if this replica is the leader or recently heard from one (dissertation 4.2.3). With leases, a recent
- * contact counts even if the replica no longer knows who leads.
+ * Returns true if this replica is the leader or has recently heard from a leader (dissertation
+ * 4.2.3). With leases, a recent contact counts even if the replica no longer knows which replica
+ * leads.
  */
 function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: RaftContext): boolean {
   const since = now - heardAt;
@@ -181,7 +187,10 @@ function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: Raft
   return role.kind === 'leader' || (recently && (leader !== null || config.lease > 0));
 }
 
-/** Replies whether this replica would vote for the sender. Non-binding; changes no state. */
+/**
+ * Tells the sender whether this replica would vote for it. The answer is not binding, and changes
+ * no state.
+ */
 export function onPreVote(
   state: RaftState,
   context: RaftContext,

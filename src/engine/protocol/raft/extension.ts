@@ -1,3 +1,9 @@
+/**
+ * Connects the Raft features that the page's first bundle leaves out: snapshots, membership
+ * changes, follower reads, leadership transfer, forced takeover and periodic log shipping. The core
+ * in raft.ts calls these hooks on every step.
+ */
+
 import type { Input } from '../../model.ts';
 import { answerOwnReads, onReadIndex } from './follower-reads.ts';
 import { changeMembers, onStored, confirmAsSoleVoter } from './membership.ts';
@@ -22,7 +28,7 @@ import {
   onTimeoutNow,
 } from './transfer.ts';
 
-function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean {
+function interceptInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean {
   const { kind } = input;
   if (kind === 'deliver') {
     const { from, message } = input;
@@ -47,14 +53,14 @@ function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext
 export const raftExtension: RaftExtension = {
   wrapEffects: withEpoch,
   beforeStep: compact,
-  interceptInput: handles,
+  interceptInput,
   afterStep: (state, context) => {
     answerOwnReads(state, context);
     if (state.role.kind !== 'leader') return;
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
-    // Postpone membership changes while a leadership transfer waits for pending requests: a leader removed from the
-    // voters would step down mid-transfer.
+    // Postpone membership changes while a leadership transfer waits for pending requests. Otherwise
+    // a leader that is removed from the voters would step down in the middle of the transfer.
     if (!isDraining(state)) changeMembers(state, context);
     ship(state, context);
   },

@@ -9,8 +9,9 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Scales down the timestamps of data that never reached the Raft log, so that logged data wins after a switch away from
- * Raft. Logged data has timestamps of 1 or more. A power of two loses no precision.
+ * A factor that scales down the timestamps of data that never reached the Raft log. Logged data has
+ * timestamps of 1 or more, so it then wins after a switch away from Raft. The factor is a power of
+ * two, so no precision is lost.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
@@ -64,10 +65,13 @@ export function exportVersions(
   });
   const known = new Set(versions.map(({ key }) => key));
   const unmerged = preSwitchVersions.filter(({ key }) => !known.has(key));
-  return [...versions, ...unmerged.map(aged)];
+  return [...versions, ...unmerged.map(withScaledStamp)];
 }
 
-/** At a mode switch, merges two values of a CRDT: the one in the Raft log and this replica's own. */
+/**
+ * Merges two values of a CRDT at a mode switch: the value in the Raft log, and the value that this
+ * replica held before it switched to Raft.
+ */
 function joinedWith(
   version: HeldVersion,
   own: HeldVersion | undefined,
@@ -79,7 +83,7 @@ function joinedWith(
   return { ...version, value, merged };
 }
 
-const aged = (version: HeldVersion): HeldVersion => ({
+const withScaledStamp = (version: HeldVersion): HeldVersion => ({
   ...version,
   stamp: [version.stamp[0] * UNMERGED_STAMP_SCALE, version.stamp[1]],
 });

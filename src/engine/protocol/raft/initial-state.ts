@@ -9,7 +9,8 @@ export function resolveReplicaConfigs(setup: ProtocolSetup): readonly RaftConfig
   const config = resolveRaftConfig(setup);
   const { elapsed, start } = setup.settings as RaftScenarioSettings;
   if (elapsed === undefined && start === undefined) return hosts.map(() => config);
-  // How long before the run starts the replicas last heard from a leader. Each replica may add its own offset.
+  // Sample how long before the start of the run the replicas last heard from a leader. Each replica
+  // may add its own offset to this time.
   const common = elapsed ? sampleDelay(elapsed, setup.draw('elapsed')) : 0;
   return hosts.map((host) => {
     const { term, votedFor, log = [], elapsed: own = 0, timeout } = start?.[host] ?? {};

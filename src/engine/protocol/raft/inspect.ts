@@ -26,13 +26,19 @@ export interface RaftInspection extends ReplicaInspection {
   readonly lastIndex: number;
   /** The newest entries, in log order. */
   readonly entries: readonly InspectedEntry[];
-  /** On a candidate: the replicas that have voted for it. */
+  /**
+   * The replicas that have voted for this replica. The list is empty unless it is a candidate or
+   * pre-candidate.
+   */
   readonly votes: readonly ReplicaId[];
-  /** While requests wait here for a leader: which, and how many voters have answered the probe for them. */
+  /**
+   * The requests that are waiting at this replica for a leader, and how many voters have answered
+   * its probe for reachable peers. It is absent if no request is waiting.
+   */
   readonly gathering?: NonNullable<Reply['gathered']> & {
     readonly requests: readonly OperationId[];
   };
-  /** On the leader: each follower's matchIndex. */
+  /** Each follower's matchIndex. The list is empty unless this replica is the leader. */
   readonly match: readonly { readonly replica: ReplicaId; readonly index: number }[];
 }
 

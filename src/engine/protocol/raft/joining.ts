@@ -1,6 +1,8 @@
 /**
- * Starts Raft with empty logs after a protocol switch. Each replica sends its old data to the leader. The leader waits
- * briefly for all replicas, but needs only a majority to serve clients.
+ * Starts Raft after a service has switched to it from another protocol. All logs begin empty, and
+ * each replica sends the data that it held before the switch to the leader, which appends it to the
+ * log. The leader waits briefly for all replicas, but needs only a majority's data before it serves
+ * clients. merging.ts has the state machine that combines the data.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
@@ -39,8 +41,8 @@ export interface JoiningState extends RaftState {
  * A fake client id for the log command that opens the service to clients after a switch to Raft. Having a client id
  * lets Raft deduplicate retries of that command.
  */
-const OPENER = -2;
-const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
+const OPEN_COMMAND_CLIENT_ID = -2;
+const mergeClientIdOf = (replica: ReplicaId): number => OPEN_COMMAND_CLIENT_ID - 1 - replica;
 
 const NO_OPERATION = { f: 'write', key: '', data: null } as const;
 
@@ -53,16 +55,23 @@ const requestOf = (client: number, merge: MergeRequest['merge']): MergeRequest =
 
 export const isJoining = (state: object): state is JoiningState => 'preSwitchVersions' in state;
 
-/** True once the data that this replica held before the switch to Raft has been committed and applied. */
-export const hasJoined = ({ sessions, self }: RaftState): boolean => sessions.has(joinerOf(self));
+/**
+ * Returns true once the data that this replica held before the switch to Raft has been committed
+ * and applied.
+ */
+export const hasJoined = ({ sessions, self }: RaftState): boolean =>
+  sessions.has(mergeClientIdOf(self));
 
 function submitVersions(state: JoiningState, context: RaftContext): void {
-  const { leader, term, lastSubmission: recordedOutcome, self } = state;
+  const { leader, term, lastSubmission, self } = state;
   if (leader === null || hasJoined(state)) return;
   const { now, config, out } = context;
-  if (recordedOutcome.term === term && now - recordedOutcome.at < config.electionTimeoutMax) return;
+  if (lastSubmission.term === term && now - lastSubmission.at < config.electionTimeoutMax) return;
   state.lastSubmission = { term, at: now };
-  const request = requestOf(joinerOf(self), { from: self, versions: state.preSwitchVersions });
+  const request = requestOf(mergeClientIdOf(self), {
+    from: self,
+    versions: state.preSwitchVersions,
+  });
   if (leader === self) onForward(state, context, self, request);
   else out.send(leader, { kind: 'forward', request });
 }
@@ -83,7 +92,7 @@ function open(state: JoiningState, context: RaftContext): void {
   const { have, need } = gathered(state, (id) => submittedBy.includes(id));
   const all = state.members.every((id) => submittedBy.includes(id));
   if (have < need || (!all && now - state.leadsSince < config.electionTimeoutMin)) return;
-  onForward(state, context, state.self, requestOf(OPENER, 'open'));
+  onForward(state, context, state.self, requestOf(OPEN_COMMAND_CLIENT_ID, 'open'));
 }
 
 function versionsIn(message: RaftMessage): readonly VersionId[] {

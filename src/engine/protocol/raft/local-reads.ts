@@ -1,9 +1,14 @@
 /**
- * Wraps Raft so that a replica answers a read from local state only if that state is recent enough. No synchronized
- * clocks are needed: a follower sends the leader its clock time, and after the next confirmed heartbeat round the
- * leader returns it with the commit index (a `FreshnessMark`). Once the follower has applied that index, it has every
- * write acknowledged before that time. For session guarantees, replies carry their log position and the client sends
- * the highest one back.
+ * Wraps Raft so that a replica answers a read from its local state only if that state is recent
+ * enough.
+ *
+ * No synchronized clocks are needed. A follower sends its clock time to the leader. After a
+ * majority has acknowledged the next heartbeat round, the leader sends that time back together with
+ * its commit index, as a `FreshnessMark`. Once the follower has applied that index, it has every
+ * write that was acknowledged before that time.
+ *
+ * For session guarantees, each reply carries its log position, and the client sends the highest
+ * position that it has seen with its next read.
  */
 import { isBefore } from '../../model.ts';
 import type { LogPosition, Micros, Out, Protocol, ReplicaId, Reply, Request } from '../../model.ts';
@@ -22,8 +27,9 @@ type ReadSettings = Pick<
 /** The leader's record of a follower's clock, used to bound the staleness of that follower's reads. */
 interface FollowerClock {
   /**
-   * A clock reading from the follower, and when the leader received it. It waits here until a majority acknowledges a
-   * later heartbeat, which proves that the leader had not been deposed.
+   * A clock reading from the follower, and when the leader received it. The reading stays
+   * unconfirmed until a majority acknowledges a later heartbeat, which proves that the leader had
+   * not been deposed.
    */
   readonly unconfirmedReading: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmedReading: Micros;
@@ -45,17 +51,26 @@ const UNHEARD: FollowerClock = {
 export const statesAge = ({ reportsStaleness, maxAge }: ReadSettings): boolean =>
   reportsStaleness === true || maxAge !== undefined;
 
-/** Upper bound on the staleness of the replica's data; Infinity if none is known yet. */
+/**
+ * Returns an upper bound on the staleness of the replica's data, or Infinity if no bound is known
+ * yet.
+ */
 export const ageOf = (state: object, now: Micros): Micros =>
   leadsAlone(state as AgedState) ? 0 : Math.max(0, now - (state as AgedState).upToDateAsOf);
 
 const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
 
-/** The leader's state, once it has committed an entry in its term and so knows all earlier commits. Otherwise null. */
+/**
+ * Returns the replica's leader state if it leads and has committed an entry in its term, and so
+ * knows all earlier commits. Otherwise returns null.
+ */
 const leading = ({ role, log, commitIndex, term }: RaftState): LeaderState | null =>
   role.kind === 'leader' && termAt(log, commitIndex) === term ? role : null;
 
-/** No other leader can be elected while this one is the only voter, so it has every acknowledged write. */
+/**
+ * Returns true if this replica is the leader and the only voter. No other leader can then be
+ * elected, so this replica has every acknowledged write.
+ */
 const leadsAlone = (state: RaftState): boolean =>
   isSoleVoter(state) && state.configuration.index <= state.commitIndex && leading(state) !== null;
 
@@ -76,7 +91,12 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   return mark;
 }
 
-function heard(state: AgedState, from: ReplicaId, message: RaftMessage, now: Micros): void {
+function recordFreshness(
+  state: AgedState,
+  from: ReplicaId,
+  message: RaftMessage,
+  now: Micros,
+): void {
   if ((message.epoch ?? 0) !== state.epoch) return;
   if (message.kind === 'append-entries' && message.mark) {
     const { time, index } = message.mark;
@@ -155,7 +175,7 @@ export function createLocalReadsRaft(
       }
       raft.step(state, input, config, effects(state, now, 0, out));
       if (state.epoch !== epoch) Object.assign(state, { upToDateAsOf: -Infinity, clocks: {} });
-      if (input.kind === 'deliver') heard(state, input.from, input.message, now);
+      if (input.kind === 'deliver') recordFreshness(state, input.from, input.message, now);
       state.upToDateAsOf = Math.max(state.upToDateAsOf, leading(state)?.confirmed ?? -Infinity);
     },
   };

@@ -1,7 +1,8 @@
 /**
- * The replicated log (§5.3). Index 0 holds the bootstrap configuration, so indices match the paper's. Compaction
- * (§7) drops a prefix but keeps its last entry, for the consistency check. Clones share the append-only array and
- * each reads only up to its own length, so cloning is O(1).
+ * Raft's replicated log (§5.3). Index 0 holds the initial configuration, so that the other indices
+ * match the paper's. Compaction (§7) drops a prefix of the log but keeps the prefix's last entry,
+ * which the AppendEntries consistency check needs. Clones share the append-only array, and each
+ * reads only up to its own length, so cloning is O(1).
  */
 import type { ReplicaId, Request } from '../../model.ts';
 
@@ -22,7 +23,7 @@ export interface Log {
   /** The entries from index `first` on. Shared with clones, so ignore any entries past `length`. */
   entries: RaftEntry[];
   first: number;
-  /** The last index plus one, counting compacted entries and entry 0. */
+  /** The index of the last entry, plus 1. This length includes compacted entries and entry 0. */
   length: number;
 }
 
@@ -36,12 +37,15 @@ export function entryAt(log: Log, index: number): RaftEntry | undefined {
   return index < log.length ? log.entries[index - log.first] : undefined;
 }
 
-/** The term of the entry at `index`; -1 if there is none. */
+/** Returns the term of the entry at `index`, or -1 if the log has no such entry. */
 export function termAt(log: Log, index: number): number {
   return entryAt(log, index)?.term ?? -1;
 }
 
-/** True if the log has an entry with this index and term. Compacted entries are committed, so they always match. */
+/**
+ * Returns true if the log has an entry with this index and term. Compacted entries are committed,
+ * so they always match.
+ */
 export function agrees(log: Log, index: number, term: number): boolean {
   return index < log.first || termAt(log, index) === term;
 }
@@ -63,7 +67,10 @@ export function entriesFrom(log: Log, from: number, limit = Infinity): readonly 
   return log.entries.slice(from - log.first, Math.min(log.length, from + limit) - log.first);
 }
 
-/** The first index with the same term as the entry at `index` (a conflict hint, §5.3). */
+/**
+ * Returns the first index that has the same term as the entry at `index`. A follower sends it to
+ * the leader as a conflict hint (§5.3).
+ */
 export function firstOfTerm(log: Log, index: number): number {
   const term = termAt(log, index);
   let first = index;

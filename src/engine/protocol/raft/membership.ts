@@ -1,6 +1,7 @@
 /**
- * Membership changes (§6, dissertation 4). A configuration takes effect as soon as it is appended. Every replica
- * always receives all entries, so non-voters are learners, as in etcd and TiKV.
+ * Implements membership changes (§6 of the Raft paper, chapter 4 of the dissertation). A
+ * configuration takes effect as soon as it is appended to the log. Every replica always receives
+ * all entries, so the non-voters are learners, as in etcd and TiKV.
  */
 import type { ReplicaId } from '../../model.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
@@ -45,13 +46,16 @@ export const isSameSet = (a: Members, b: Members): boolean =>
 export const isNear = ({ commitIndex }: RaftState, lead: LeaderState, id: ReplicaId): boolean =>
   lead.progress[id]!.match + MAX_LEARNER_LAG >= commitIndex;
 
-/** The next single-server change towards `wanted`: additions first, then removals, the leader last. */
-function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members {
-  const comes = wanted.find((id) => !members.includes(id));
-  if (comes !== undefined) return [...members, comes].toSorted((a, b) => a - b);
+/**
+ * Returns the voters after the next single-server change towards `wanted`. Additions are made
+ * first, then removals, and the leader is removed last.
+ */
+function nextSingleServerChange(members: Members, wanted: Members, self: ReplicaId): Members {
+  const joining = wanted.find((id) => !members.includes(id));
+  if (joining !== undefined) return [...members, joining].toSorted((a, b) => a - b);
   const leaving = members.filter((id) => !wanted.includes(id));
-  const goes = leaving.find((id) => id !== self) ?? self;
-  return members.filter((id) => id !== goes);
+  const removed = leaving.find((id) => id !== self) ?? self;
+  return members.filter((id) => id !== removed);
 }
 
 export function isSoleVoter({ configuration, self }: RaftState): boolean {
@@ -81,6 +85,9 @@ function append(
   advanceCommit(state, lead, context);
 }
 
+/**
+ * On the leader, takes the next step towards the requested set of voters, if a step is allowed now.
+ */
 export function changeMembers(state: RaftState, context: RaftContext): void {
   const { configuration, commitIndex, role: lead, self, wanted } = state;
   const { bug, membership } = context.config;
@@ -110,7 +117,7 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
   else if (membership === 'joint') {
     append(state, lead, context, { members, next: wanted.members, order: wanted.order });
   } else {
-    const closer = oneCloser(members, wanted.members, self);
+    const closer = nextSingleServerChange(members, wanted.members, self);
     append(state, lead, context, { members: closer, order: wanted.order });
   }
 }

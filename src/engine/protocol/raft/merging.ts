@@ -1,7 +1,8 @@
 /**
- * Carries data over when a service switches to Raft. Requests are refused until a majority of replicas have put their
- * old data in the log. Old data that arrives later never overwrites a new write (CRDTs merge), so earlier replies stay
- * valid.
+ * A state machine wrapper that carries data over when a service switches to Raft. Requests are
+ * refused until a majority of replicas have put their old data in the log. Old data that arrives
+ * after that never overwrites a new write (a CRDT is merged instead), so replies that were already
+ * sent stay valid.
  */
 import { compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
@@ -46,7 +47,10 @@ interface Snapshot extends Omit<Merging, 'inner' | 'merged'> {
 
 export const isMerge = (request: Request): request is MergeRequest => 'merge' in request;
 
-/** True if `a` wins over `b` under last-write-wins, the rule that the service used before it switched to Raft. */
+/**
+ * Returns true if `a` wins over `b` under last-write-wins, the rule that the service used before it
+ * switched to Raft.
+ */
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
 /**
@@ -72,16 +76,16 @@ export function createMerging<S extends object>(
     term: number,
   ): void => {
     const { key, value } = version;
-    const there = valueOf(state, key);
+    const current = valueOf(state, key);
     const merged = state.merged.get(key);
-    const written = there.id !== INITIAL && there.id !== merged?.value.id;
+    const written = current.id !== INITIAL && current.id !== merged?.value.id;
     const put = (id: VersionId, content: Content): void => {
       const op: Operation = { f: 'write', key, ...content };
       machine.apply(innerOf(state), { id, client: request.client, op }, index, term);
     };
     const { join } = kindOf(key);
     if (join) {
-      put(written ? there.id : value.id, join(there, value));
+      put(written ? current.id : value.id, join(current, value));
       const known = joinVectors(merged?.merged ?? NO_HISTORY, version.merged ?? NO_HISTORY);
       state.merged.set(key, { ...version, merged: known });
       return;

@@ -16,12 +16,18 @@ export interface RaftSession {
   readonly reply: Reply;
 }
 
-/** The voters. A decision needs a majority of every group; joint consensus has two (§6). */
+/**
+ * The set of voting replicas. A decision needs a majority of every group. There is normally one
+ * group, and there are two during joint consensus (§6).
+ */
 export interface Configuration {
   /** Log index of the configuration entry. */
   readonly index: number;
   readonly groups: readonly (readonly ReplicaId[])[];
-  /** Sequence number of the membership request that created this configuration; 0 for the initial one. */
+  /**
+   * The sequence number of the membership request that created this configuration. It is 0 for the
+   * initial configuration.
+   */
   readonly order: number;
 }
 
@@ -45,8 +51,9 @@ export interface Snapshot {
    */
   readonly operations: readonly (readonly OperationId[])[];
   /**
-   * The operation id of each entry that was declined, refused or skipped as old, also in chunks. After a takeover,
-   * another branch may accept the same operation.
+   * The operation id of each entry that was declined, refused or skipped as outdated, stored in
+   * chunks like `operations`. It is recorded because after a forced takeover, another branch of the
+   * log may accept the same operation.
    */
   readonly rejected: Snapshot['operations'] | undefined;
 }
@@ -57,7 +64,10 @@ export interface FreshnessMark {
   readonly index: number;
 }
 
-/** A Raft message. `epoch` identifies the last forced takeover known to the sender; absent if there was none. */
+/**
+ * A Raft message. `epoch` identifies the last forced takeover that the sender knows of, and is
+ * absent if there has been none.
+ */
 export type RaftMessage = RaftPayload & { readonly epoch?: number };
 
 type RaftPayload =
@@ -74,17 +84,23 @@ type RaftPayload =
   | { readonly kind: 'request-vote-reply'; readonly term: number; readonly granted: boolean }
   | {
       readonly kind: 'pre-vote';
-      /** In a pre-vote: the term that the sender would start. Receivers do not adopt it. */
+      /** The term that the sender would start if it won the pre-vote. Receivers do not adopt it. */
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** 0 for a real pre-vote. Any other value identifies a probe, which is sent only to count reachable peers. */
+      /**
+       * This is 0 for a real pre-vote. Any other value identifies a probe, which is sent only to
+       * count the reachable peers.
+       */
       readonly round: number;
       readonly serves: OperationId;
     }
   | {
       readonly kind: 'pre-vote-reply';
-      /** The term that the candidate proposed, if the pre-vote is granted. Otherwise the voter's own term. */
+      /**
+       * The term that the candidate proposed if the pre-vote is granted, and otherwise the voter's
+       * own term.
+       */
       readonly term: number;
       readonly granted: boolean;
       readonly round: number;
@@ -135,10 +151,16 @@ type RaftPayload =
   | { readonly kind: 'forward-reply'; readonly id: OperationId; readonly reply: Reply }
   /** The leader's confirmed read index, sent to a follower that serves the read itself. */
   | { readonly kind: 'read-index'; readonly id: OperationId; readonly index: number }
-  /** A forwarded request reached a non-leader, which definitely did nothing with it. */
+  /**
+   * Tells the sender of a forwarded request that this replica is not the leader, and did nothing
+   * with the request.
+   */
   | { readonly kind: 'not-leader'; readonly id: OperationId };
 
-/** A journal record. §5.1: currentTerm, votedFor and the log are on disk before any reply is sent. */
+/**
+ * A record in a Raft replica's journal. As §5.1 requires, currentTerm, votedFor and the log are on
+ * disk before any reply is sent.
+ */
 export type RaftRecord =
   | { readonly kind: 'vote'; readonly term: number; readonly votedFor: ReplicaId | null }
   | { readonly kind: 'entries'; readonly from: number; readonly entries: readonly RaftEntry[] }
@@ -155,9 +177,13 @@ export type RaftRecord =
     };
 
 /**
- * When each timer fires. `election`: a follower has not heard from a leader, or a leader from a majority. `gather`:
- * requests stop waiting for a leader. `call`: a service call is due for a retry. `request`: a queued request expires.
- * `ship`: entries are due to be sent to a learner.
+ * The names of Raft's timers.
+ * - `election` fires when a follower has not heard from a leader, or a leader has not heard from a
+ *   majority.
+ * - `gather` fires when requests must stop waiting for a leader.
+ * - `call` fires when a call to another service is due for a retry.
+ * - `request` fires when a queued request expires.
+ * - `ship` fires when entries are due to be sent to a learner.
  */
 export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call' | 'batch' | 'request' | 'ship';
 
@@ -170,7 +196,7 @@ export type RaftNote =
       readonly votes: number;
       /** The number of voters that `votes` is out of. Omitted if every replica is a voter. */
       readonly of?: number;
-      /** Set after a takeover, which has no vote. */
+      /** Set if the replica became leader through a forced takeover, without an election. */
       readonly promoted?: true;
     }
   | {

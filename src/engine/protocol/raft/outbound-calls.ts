@@ -1,3 +1,8 @@
+/**
+ * Tracks the calls that a Raft leader has made to other services, and retries each call until it
+ * gets an answer.
+ */
+
 import type { Call, Returned } from '../../datatypes/record.ts';
 import { CALLERS, clientOf, operationId, ordinalOf, parentOperation } from '../../model.ts';
 import type { Key, Micros, OperationId, Out, Request, Why } from '../../model.ts';
@@ -9,7 +14,10 @@ export interface OutboundCall {
   readonly requestKey: Key;
   readonly startedAt: Micros;
   readonly attempts: number;
-  /** `attempts` cannot tell this, since it starts at 1 for a call that skips the nearest replica. */
+  /**
+   * True once the call has been sent. `attempts` cannot be used for this, because it starts at 1
+   * for a call that skips the nearest replica.
+   */
   readonly wasSent: boolean;
   /** The leader's term when the call was started. */
   readonly term: number;
@@ -21,7 +29,10 @@ export interface OutboundCall {
 }
 export type OutboundCalls = Map<OperationId, OutboundCall>;
 
-/** Delay before trying another replica after one refuses a call. It prevents a tight retry loop when all refuse. */
+/**
+ * The delay before trying another replica after a replica has refused a call. It prevents a tight
+ * retry loop when all replicas refuse.
+ */
 const RETRY_AFTER_REFUSAL: Micros = 100_000;
 const ANSWERS: readonly Returned[] = ['yes', 'no', 'silent'];
 
@@ -63,6 +74,10 @@ function sendCall(
   });
 }
 
+/**
+ * Makes the tracked calls for `requestKey` match `calls`, the calls that the key's replicated state
+ * now waits for. New calls are started, and calls that are no longer needed are dropped.
+ */
 export function syncCalls(
   outboundCalls: OutboundCalls,
   requestKey: Key,

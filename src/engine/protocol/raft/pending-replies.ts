@@ -21,7 +21,10 @@ export interface PendingReply {
   readonly origin: ReplicaId;
 }
 
-/** Returns the client request in an input, direct or forwarded; null if there is none. */
+/**
+ * Returns the client request in an input, whether it came directly or was forwarded. Returns null
+ * if the input has no request.
+ */
 export function clientRequestIn(
   input: Input<RaftTypes>,
   self: ReplicaId,
@@ -31,6 +34,10 @@ export function clientRequestIn(
   return { request: input.message.request, origin: input.from };
 }
 
+/**
+ * Wraps `out` so that the reply to a request that still waits for another service is not sent. The
+ * request is added to `waiting` instead.
+ */
 export function withholdingPending(
   waiting: Map<OperationId, PendingReply>,
   self: ReplicaId,
@@ -54,6 +61,10 @@ export function withholdingPending(
   };
 }
 
+/**
+ * Sends the replies to the requests in `waiting` whose outcome is now recorded in the value of
+ * `key`.
+ */
 export function replyToFinished(
   waiting: Map<OperationId, PendingReply>,
   self: ReplicaId,

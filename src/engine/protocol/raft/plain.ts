@@ -1,4 +1,4 @@
-/** The minimum needed to run Raft: the only protocol code in the app's initial bundle. */
+/** The minimum code needed to run Raft. Raft is the only protocol in the page's initial bundle. */
 import { replicasOn } from '../record.ts';
 import type { ProtocolSetup, RunningRecord } from '../record.ts';
 import { createRegisters, writerOf } from '../state-machine/register.ts';

@@ -19,7 +19,8 @@ interface PendingRequest {
   readonly request: Request;
   readonly deadline: Micros;
   /**
-   * Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused.
+   * The latest refusal, with the term and leader at that time. It is set while a refused request
+   * waits to be retried.
    */
   readonly lastRefusal?: {
     readonly reply: Reply;
@@ -76,7 +77,10 @@ function expire(state: QueueingState, now: Micros, out: Out<RaftTypes>): void {
   armTimer(state, now, out);
 }
 
-/** Dequeues the requests that can be retried: they definitely failed, and the leader or term has since changed. */
+/**
+ * Removes from the queue, and returns, the requests that can be retried. These are the requests
+ * that definitely failed, if the leader or the term has changed since.
+ */
 function dequeue({ pendingRequests, term, leader }: QueueingState, now: Micros): Request[] {
   const requests: Request[] = [];
   if (leader === null) return requests;

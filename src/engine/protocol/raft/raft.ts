@@ -1,7 +1,13 @@
 /**
- * Raft ("In Search of an Understandable Consensus Algorithm", Ongaro & Ousterhout 2014, cited as §) as a pure
- * state machine, with PreVote, CheckQuorum, ReadIndex and client sessions from Ongaro's dissertation (2014). Log
- * compaction (§7), membership changes (§6) and follower reads are in extension.ts.
+ * Implements Raft as a pure state machine. It follows "In Search of an Understandable Consensus
+ * Algorithm" (Ongaro and Ousterhout, 2014), whose sections the comments in this folder cite with §.
+ * PreVote, CheckQuorum, ReadIndex and client sessions come from Ongaro's dissertation (2014).
+ *
+ * This file restores a replica from its journal, and passes each input to election.ts,
+ * append-entries.ts or requests.ts. Only the term, the vote, the log and the snapshot survive a
+ * crash, and they are on disk before a replica grants a vote or acknowledges entries. Log
+ * compaction (§7), membership changes (§6) and follower reads are added by extension.ts, so that
+ * the page can load them later.
  */
 import type { Input, Protocol, ReplicaFacts, ReplicaId } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';

@@ -1,8 +1,14 @@
 /**
- * Linearizable reads without log writes, using ReadIndex (dissertation 6.4). (1) The leader has committed an entry
- * in its term. (2) readIndex = commitIndex. (3) A majority acknowledges a later heartbeat round. (4) The state
- * machine has applied readIndex. Under a lease (6.4.1), the last confirmed round satisfies (3) as long as no other
- * leader can have been elected.
+ * Serves linearizable reads without writing to the log, using ReadIndex (dissertation 6.4). A read
+ * takes four steps:
+ * - The leader waits until it has committed an entry in its own term.
+ * - It saves its commit index as the read's `readIndex`.
+ * - A majority acknowledges a later heartbeat round, which proves that no other leader has been
+ *   elected.
+ * - The state machine applies the log up to `readIndex`, and the read is answered.
+ *
+ * While the leader holds a lease (6.4.1), no other leader can have been elected, so the third step
+ * is skipped.
  */
 import type { ReplicaId, Request } from '../../model.ts';
 import { termAt } from './log.ts';
@@ -48,29 +54,30 @@ export function advanceReads(state: RaftState, lead: LeaderState, context: RaftC
   const knowsCommitted =
     termAt(state.log, state.commitIndex) === state.term ||
     context.config.bug === 'read-index-before-noop';
-  // Reads that still need a read index are always last in the list, so check only the last one.
+  // Reads that still need a read index are always at the end of the list, so check only the last
+  // read.
   if (knowsCommitted && lead.reads[lead.reads.length - 1]!.readIndex < 0)
-    giveIndex(state, lead, context);
+    assignReadIndex(state, lead, context);
   for (const read of lead.reads) {
-    if (isProved(state, lead, read)) return answerProved(state, lead, context);
+    if (isReadyToAnswer(state, lead, read)) return answerReadyReads(state, lead, context);
   }
 }
 
-function answerProved(state: RaftState, lead: LeaderState, context: RaftContext): void {
+function answerReadyReads(state: RaftState, lead: LeaderState, context: RaftContext): void {
   lead.reads = lead.reads.filter((read) => {
-    if (!isProved(state, lead, read)) return true;
+    if (!isReadyToAnswer(state, lead, read)) return true;
     answerRead(state, context, read.origin, read.request);
     return false;
   });
 }
 
-const isProved = (
+const isReadyToAnswer = (
   state: RaftState,
   lead: LeaderState,
   { readIndex, round }: PendingRead,
 ): boolean => readIndex >= 0 && round <= lead.confirmed && readIndex <= state.lastApplied;
 
-function giveIndex(state: RaftState, lead: LeaderState, context: RaftContext): void {
+function assignReadIndex(state: RaftState, lead: LeaderState, context: RaftContext): void {
   const { config, now, out } = context;
   const { reads } = lead;
   const first = reads.findLastIndex(({ readIndex }) => readIndex >= 0) + 1;

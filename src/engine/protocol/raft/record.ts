@@ -50,7 +50,7 @@ function build(setup: ProtocolSetup): BuiltProtocol {
   const kindOf = withInjectedBug(setup);
   const kinds = Object.keys(initial).map(kindOf);
   const built = plain.build(setup);
-  if (!kinds.some(({ storedResult: recordedOutcome }) => recordedOutcome)) return built;
+  if (!kinds.some(({ storedResult }) => storedResult)) return built;
   const machine = createIdempotentMachine(registersFor({ ...setup, kindOf }, 0), kindOf);
   const { capacity, limits } = setup.settings as RaftScenarioSettings;
   const remembering = createRaft(machine, raftExtension);
@@ -82,6 +82,10 @@ function statedAge(setup: ProtocolSetup, state: object, steady: Micros): Micros 
   return settings.whenStale === 'refuse' || (state as RaftState).leader === null ? null : undefined;
 }
 
+/**
+ * Describes Raft to the rest of the engine: its modes and settings, and how to build, inspect and
+ * switch its replicas.
+ */
 export const raft = {
   ...plain,
   build: (setup) => {

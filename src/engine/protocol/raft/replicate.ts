@@ -1,3 +1,9 @@
+/**
+ * The leader's side of log replication: sending entries and heartbeats, finding what a majority has
+ * acknowledged, and advancing the commit index. This file also applies committed entries to the
+ * state machine, which every replica does.
+ */
+
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { appendEntry, entriesFrom, entryAt, lastIndex, termAt } from './log.ts';
 import type { RaftEntry } from './log.ts';
@@ -11,11 +17,14 @@ export function firstOperation(entries: readonly RaftEntry[]): OperationId {
   return 0;
 }
 
-/** True while a slow fsync blocks the leader from sending, as in etcd. Syncs shorter than a heartbeat are ignored. */
+/**
+ * Returns true while a slow fsync blocks the leader from sending, as in etcd. Syncs that are
+ * shorter than the heartbeat interval are ignored.
+ */
 const isStalled = ({ syncingSince }: LeaderState, { config, now }: RaftContext): boolean =>
   config.diskStallsLeader && syncingSince !== null && now - syncingSince > config.heartbeat;
 
-/** The highest log index that may be sent to a replica now. */
+/** Returns the highest log index that may be sent to a replica now. */
 export const sendable = ({ log }: RaftState, { pace }: ReplicationProgress): number =>
   pace ? pace.upTo : lastIndex(log);
 
@@ -110,8 +119,9 @@ const matchOf = (progress: ReplicationProgress): number => progress.match;
 const ackedOf = (progress: ReplicationProgress): number => progress.acked;
 
 /**
- * The highest `valueOf` (a match index or heartbeat round) that a majority of voters has reached. It is never below
- * `known`. In joint consensus, both voter groups need a majority.
+ * Returns the highest `valueOf` (a match index or a heartbeat round) that a majority of voters has
+ * reached, or `known` if that is higher. During joint consensus, both groups of voters need a
+ * majority.
  */
 function reachedByMajority(
   state: RaftState,
@@ -182,7 +192,8 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
 export function advanceCommit(state: RaftState, lead: LeaderState, context: RaftContext): void {
   const index = reachedByMajority(state, lead, context, matchOf, state.commitIndex);
   if (index <= state.commitIndex) return;
-  // §5.4.2: only current-term entries commit by counting replicas; older ones commit with them.
+  // Only an entry from the current term may be committed by counting replicas (§5.4.2). Older
+  // entries are committed along with it.
   if (
     termAt(state.log, index) !== state.term &&
     context.config.bug !== 'commit-old-term-by-counting'

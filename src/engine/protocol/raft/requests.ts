@@ -1,6 +1,7 @@
 /**
- * Client requests (§8). A leader serves them. A follower forwards them to its leader and relays the reply. A
- * replica without a leader probes its peers before refusing.
+ * Handles client requests in Raft (§8). The leader serves them. A follower forwards them to its
+ * leader, and relays the reply. A replica that knows no leader holds them for a short time, while
+ * it probes which peers it can reach, and then refuses them.
  */
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
@@ -94,7 +95,10 @@ function noteGathering(state: RaftState, { out }: RaftContext): void {
   out.note({ kind: 'gathering', ...probeResult(state) });
 }
 
-/** Records that `from` is reachable, because it answered our probe (a pre-vote), even if it refused. */
+/**
+ * Records that replica `from` is reachable, because it answered this replica's probe. The probe is
+ * a pre-vote request, and a refusal counts as an answer too.
+ */
 export function onProbeReply(
   state: RaftState,
   context: RaftContext,
@@ -127,6 +131,7 @@ export function onGatherTimeout(state: RaftState, { config, now, out }: RaftCont
   if (state.held.size > 0) out.setTimer('gather', wait, wait);
 }
 
+/** Records which replica is the leader, and retries the requests that were waiting for a leader. */
 export function learnLeader(state: RaftState, context: RaftContext, leader: ReplicaId): void {
   if (state.leader === leader) return;
   loseLeader(state, context);

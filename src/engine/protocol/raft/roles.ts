@@ -7,6 +7,7 @@ type StepDownWhy = Extract<RaftNote, { kind: 'stepped-down' }>['why'];
 
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
+/** Sends a reply to the client, or to `origin` if another replica forwarded the request. */
 export function answer(
   state: RaftState,
   { out }: RaftContext,
@@ -18,7 +19,10 @@ export function answer(
   else out.send(origin, { kind: 'forward-reply', id, reply });
 }
 
-/** Marks a reply as served by this replica. `Object.assign` keeps V8 object shapes stable; a spread would not. */
+/**
+ * Returns a copy of the reply that names this replica as the server. It uses `Object.assign`
+ * because that keeps V8's object shapes stable, which a spread would not.
+ */
 export const ownReply = ({ self }: RaftState, reply: Reply): Reply =>
   Object.assign({}, reply, { answeredBy: [self] });
 
@@ -94,7 +98,10 @@ export function stepDown(
   resetElectionTimer(context);
 }
 
-/** §5.1: a replica that sees a higher term adopts it and becomes a follower. */
+/**
+ * Adopts a higher term and becomes a follower, as a replica must whenever it sees a higher term
+ * (§5.1).
+ */
 export function adoptTerm(state: RaftState, context: RaftContext, term: number): void {
   if (state.role.kind === 'leader') stepDown(state, state.role, context, 'higher-term');
   state.role = FOLLOWER;

@@ -5,6 +5,7 @@ import { raftTiming } from './timing.ts';
 const upstream = { whose: 'etcd' } as const;
 const NO_READ_INDEX = 'read-without-read-index';
 
+/** The Raft safety mechanisms that the user can switch off, to see what each of them prevents. */
 export const RAFT_SAFEGUARDS = [
   {
     id: 'preVote',
@@ -24,7 +25,9 @@ export const RAFT_SAFEGUARDS = [
     id: 'readIndex',
     isOn: ({ reads, bug }) => {
       if (reads === 'local' || bug === NO_READ_INDEX) return false;
-      // A service has one injected bug at most, so switching this off would also remove the other.
+      // Switching ReadIndex off works by injecting a bug, and a service can have only one. If it
+      // already has another bug, return null (not applicable), so that the other bug is not
+      // replaced.
       return reads === 'lease' || bug !== undefined ? null : true;
     },
     on: ({ reads, bug }) => ({
@@ -40,7 +43,8 @@ export const RAFT_SAFEGUARDS = [
     id: 'randomTimeouts',
     isOn: (own) => raftTiming(own).electionTimeoutMin < raftTiming(own).electionTimeoutMax,
     on: (own) => ({ 'raft.electionTimeoutMax': 2 * raftTiming(own).electionTimeoutMin }),
-    // etcd's three timers apply together or not at all, so the two that stay are written out.
+    // etcd's defaults for the three timers apply only if none of them is changed. So also write out
+    // the two timers that keep their value.
     off: (own) => ({
       ...(own.heartbeat !== undefined && { 'raft.heartbeat': own.heartbeat }),
       ...(own.electionTimeoutMin !== undefined && {

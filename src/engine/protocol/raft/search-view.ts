@@ -7,10 +7,15 @@ import type { Log } from './log.ts';
 const order = (time: Micros, context: ViewContext) => context.order(time);
 const era = (time: Micros, context: ViewContext) => context.era(time);
 
+/**
+ * Defines which parts of a Raft replica's state the search for bugs compares, to recognize a state
+ * that it has already explored.
+ */
 export const raftView: SearchView = {
   fields: {
     ...ignored('answeredBy', 'gathered', 'newest'),
-    // A heartbeat round and an operator's request are named by their time.
+    // Heartbeat rounds and operators' requests use their time as an id, so only the order of these
+    // times matters.
     round: order,
     acked: order,
     confirmed: order,
@@ -20,7 +25,8 @@ export const raftView: SearchView = {
     until: era,
     invitedAt: (times: Readonly<Record<number, Micros>>, context) =>
       Object.entries(times).map(([replica, time]) => [replica, context.era(time)]),
-    // Clones share the array of entries, so it may go on past the end of this log.
+    // Compare only this log's own entries. Clones share the array, so it may continue past the end
+    // of this log.
     log: (log: Log) => [log.first, entriesFrom(log, log.first)],
     votes: unordered,
     answers: unordered,

@@ -17,13 +17,22 @@ export interface RaftScenarioSettings {
   electionTimeoutMin?: Micros; // Default: 150 ms.
   electionTimeoutMax?: Micros; // Default: 300 ms.
   heartbeat?: Micros; // Default: 50 ms.
-  /** Pre-Vote (dissertation 9.6): a replica checks that it could win before incrementing its term. */
+  /**
+   * If true, a replica checks that it could win an election before it increments its term
+   * (Pre-Vote, dissertation 9.6).
+   */
   preVote?: boolean;
-  /** A leader steps down when it hears from no majority for an election timeout (dissertation 6.2). */
+  /**
+   * If true, a leader steps down when it has not heard from a majority for an election timeout
+   * (dissertation 6.2).
+   */
   checkQuorum?: boolean;
   /** How long a replica that knows of no leader probes its peers before telling the client `no-leader`. */
   leaderSearchTimeout?: Micros; // Default: 100 ms.
-  /** With `checkQuorum`, a replica that hears from its leader ignores vote requests and keeps its term (4.2.3). */
+  /**
+   * If true, and `checkQuorum` is on, a replica that has recently heard from its leader ignores
+   * vote requests and keeps its term (dissertation 4.2.3).
+   */
   stickyLeader?: boolean;
   /** If true, a leader stops sending, even heartbeats, while an fsync lasts longer than the heartbeat interval. */
   diskStallsLeader?: boolean;
@@ -38,24 +47,33 @@ export interface RaftScenarioSettings {
   /** The most entries in one AppendEntries message. */
   maxEntries?: number; // Default: 64.
   /**
-   * How reads are served (dissertation 6.4, 6.4.1).
-   * `read-index`: the leader confirms its majority first.
-   * `lease`: the leader replies at once while its lease is valid by its own clock.
-   * `follower`: a follower gets a read index from the leader and replies itself.
-   * `local`: any replica replies at once, possibly stale, like etcd's serializable reads.
+   * How reads are served (dissertation 6.4 and 6.4.1).
+   * - `read-index`: the leader first confirms that it still has a majority.
+   * - `lease`: the leader replies at once while its lease is valid by its own clock.
+   * - `follower`: a follower gets a read index from the leader, and then replies itself.
+   * - `local`: any replica replies at once, possibly with stale data, like etcd's serializable
+   *   reads.
    */
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
-  /** With local reads: if true, replies include an upper bound on their staleness. */
+  /**
+   * If true, replies include an upper bound on their staleness. This applies only to local reads.
+   */
   reportsStaleness?: boolean;
-  /** With local reads: a replica serves a read only if its data is at most this stale. Implies `reportsStaleness: true`. */
+  /**
+   * The maximum staleness of the data with which a replica may answer a local read. Setting it
+   * implies `reportsStaleness: true`.
+   */
   maxAge?: Micros;
-  /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
+  /** If true, local reads guarantee read-your-writes and monotonic reads. */
   session?: boolean;
   /** How a replica handles a read if it is too stale for `maxAge` or `session`. Default: forward to the leader. */
   whenStale?: 'forward' | 'refuse';
   /** How often the leader sends log entries to each learner, keyed by host. Default: 0 (immediately). */
   shipEvery?: Record<string, Micros>;
-  /** If true, a sole voter's entries are committed in the message that carries them, and not in the next. */
+  /**
+   * If true, a leader that is the only voter marks entries as committed in the same message that
+   * replicates them. Otherwise its followers learn of the commit only from the next message.
+   */
   eagerCommit?: boolean;
   /** The clock drift that leases tolerate, in microseconds per second. */
   driftBound?: number; // Default: 10,000 (1%).
@@ -64,13 +82,16 @@ export interface RaftScenarioSettings {
   /** How voters are changed: all at once by joint consensus (§6), or one at a time (dissertation 4.1). */
   membership?: 'joint' | 'single-server';
   /**
-   * Circuit breaker: once a service times out `after` times in a row, requests that need it are refused for the
-   * duration `pause`.
+   * The circuit breaker's settings. Once a called service has timed out `after` times in a row,
+   * requests that need it are refused for the duration `pause`.
    */
   breaker?: { after: number; pause: Micros };
   /** Rate limits, by downstream service: how many client requests per second may use that service. */
   limits?: Record<string, number>;
-  /** For a bank: the debits and credits it accepts per second, beyond which it declines. Absent means unlimited. */
+  /**
+   * The number of debits and credits per second that a bank service accepts before it declines
+   * them. If it is absent, there is no limit.
+   */
   capacity?: number;
   bug?: RaftBug | LedgerBug;
 }
@@ -78,7 +99,7 @@ export interface RaftScenarioSettings {
 interface RaftStart {
   /** The replica's initial term. Defaults to the last log entry's term, and must not be lower. */
   term?: number;
-  /** The host that it has voted for in that term. By default it has not voted. */
+  /** The host that the replica has voted for in its initial term. By default it has not voted. */
   votedFor?: string;
   /** The term of each entry in the replica's initial log, from index 1. All are no-ops, and terms must not decrease. */
   log?: number[];
@@ -167,9 +188,10 @@ export function checkRaft(
       return fieldConflict(timeoutPath, 'below', `${path}.electionTimeoutMin`);
     if (timeout !== undefined && timeout > electionTimeoutMax)
       return fieldConflict(timeoutPath, 'above', `${path}.electionTimeoutMax`);
-    const falls = log.findIndex((each, i) => i > 0 && each < log[i - 1]!);
+    const firstDecrease = log.findIndex((entryTerm, i) => i > 0 && entryTerm < log[i - 1]!);
     const at = `${path}.start.${host}.log`;
-    if (falls > 0) return fieldConflict(`${at}.${falls}`, 'below', `${at}.${falls - 1}`);
+    if (firstDecrease > 0)
+      return fieldConflict(`${at}.${firstDecrease}`, 'below', `${at}.${firstDecrease - 1}`);
     if (term !== undefined && term < (log.at(-1) ?? 0)) {
       return fieldConflict(`${path}.start.${host}.term`, 'below', `${at}.${log.length - 1}`);
     }

@@ -6,7 +6,10 @@ import type { LedgerBug, RaftBug } from './bugs.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
 export interface RaftSettings extends RaftScenarioSettings {
-  /** The initial voters, which a scenario names by host. Default: all replicas. */
+  /**
+   * The ids of the initial voters, resolved from the host names in the scenario. By default, all
+   * replicas vote.
+   */
   voters?: readonly ReplicaId[];
 }
 
@@ -17,11 +20,14 @@ type Membership = NonNullable<RaftSettings['membership']>;
 export interface RaftInitialState {
   readonly term: number;
   readonly votedFor?: ReplicaId;
-  /** Terms of the entries from index 1 on. Non-decreasing, and none above `term`. */
+  /**
+   * The terms of the log's entries from index 1 on. They must not decrease, and none may be higher
+   * than `term`.
+   */
   readonly log: readonly number[];
   /** Time already elapsed on the election timer at the replica's first start, so it times out that much sooner. */
   readonly elapsed: Micros;
-  /** What every draw of its election timeout yields. */
+  /** A fixed election timeout for this replica, which replaces the random choice. */
   readonly timeout?: Micros;
 }
 
@@ -50,7 +56,10 @@ export interface RaftConfig {
   /** The leader's lease, counted from a heartbeat round that a majority acknowledged. 0 disables leases. */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
-  /** Per replica: how often the leader sends it log entries while it is a learner. 0 means without delay. */
+  /**
+   * For each replica, how often the leader sends it log entries while it is a learner. An interval
+   * of 0 means without delay.
+   */
   readonly shipEvery?: readonly Micros[];
   readonly breaker?: BreakerSettings;
   readonly bug?: RaftBug | LedgerBug;
@@ -62,7 +71,10 @@ const SNAPSHOT_AFTER = 100_000;
 /** The default bound on clock drift, in µs per second. This is 1%, a hundred times the drift of a quartz clock. */
 export const DRIFT_BOUND = 10_000;
 
-/** The lease duration: the minimum election timeout, shortened for worst-case clock drift (dissertation 6.4.1). */
+/**
+ * Returns the lease duration, which is the minimum election timeout shortened for worst-case clock
+ * drift (dissertation 6.4.1). Returns 0 if leases are off.
+ */
 function leaseOf({ reads, bug, driftBound = DRIFT_BOUND }: RaftSettings, timeout: Micros): Micros {
   if (reads !== 'lease') return 0;
   if (bug === 'lease-with-drifting-clock') return timeout;

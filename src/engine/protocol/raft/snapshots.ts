@@ -16,7 +16,11 @@ import type { RaftContext, LeaderState, RaftState } from './state.ts';
 export const operationOf = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
-/** Appends `ids` to a list of chunks. Merges chunks of like size, so that they stay few and are mostly shared. */
+/**
+ * Returns a list of chunks with `ids` appended as a new chunk. Trailing chunks that are no larger
+ * than the new one are merged into it. This keeps the number of chunks small, while most of them
+ * remain shared with the old list.
+ */
 export function withChunk(
   earlier: Snapshot['operations'],
   ids: readonly OperationId[],
@@ -27,7 +31,10 @@ export function withChunk(
   return [...chunks, added];
 }
 
-/** The operation ids of the log entries up to `index`, in chunks that successive snapshots can share. */
+/**
+ * Returns the operation ids of the log entries up to `index`, in chunks that successive snapshots
+ * can share.
+ */
 export function operationsUpTo(
   { compacted, log }: RaftState,
   index: number,
@@ -39,7 +46,10 @@ export function operationsUpTo(
   return withChunk(compacted, added);
 }
 
-/** Snapshots the applied state. Null only if an injected bug has removed applied entries from the log. */
+/**
+ * Returns a snapshot of the applied state. Returns null only if an injected bug has removed applied
+ * entries from the log.
+ */
 export function takeSnapshot(state: RaftState, { config, machine }: RaftContext): Snapshot | null {
   const index = state.lastApplied;
   const last = entryAt(state.log, index);
@@ -147,8 +157,9 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Mark the reply as a refusal if the snapshot came from an old term. The reply's term alone is not enough: the
-    // sender may since have become leader of that term, and would read the reply as a success.
+    // Mark the reply as a refusal if the snapshot was sent in an old term. The higher term in the
+    // reply is not enough, because the sender may since have become the leader of that term, and
+    // would then read the reply as a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

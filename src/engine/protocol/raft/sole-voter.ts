@@ -1,6 +1,7 @@
 /**
- * Wraps Raft so that a sole voter's entries are committed in the message that carries them, as a primary's are for its
- * asynchronous followers. Otherwise a follower stores an entry, and applies it only after the next message.
+ * Wraps Raft so that, if the leader is the only voter, it marks entries as committed in the same
+ * message that replicates them. This models a primary database with asynchronous followers. Without
+ * the wrapper, a follower stores an entry but applies it only after the next message.
  */
 import type { Protocol } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
@@ -13,7 +14,8 @@ function withOwnCommit(state: RaftState, message: RaftMessage): RaftMessage {
   const { role, self, log, term } = state;
   if (message.kind !== 'append-entries' || role.kind !== 'leader' || !isSoleVoter(state))
     return message;
-  // The leader is its own majority, so what it has synced in its term is committed (§5.4.2).
+  // The leader alone is a majority, so any entry of its own term that it has synced to disk is
+  // committed (§5.4.2).
   const { match } = role.progress[self]!;
   const isCommitted = match > message.leaderCommit && termAt(log, match) === term;
   return isCommitted ? { ...message, leaderCommit: match } : message;

@@ -49,8 +49,9 @@ export interface Transfer extends MembershipRequest {
   /** The target of the leadership transfer must acknowledge this heartbeat round before the transfer goes ahead. */
   readonly round: Round;
   /**
-   * What the leadership transfer is waiting for: a reply from the new leader (`checking`), a change of the voter set
-   * (`voters`), or the end of pending requests (`draining`).
+   * What the leadership transfer is waiting for: the future leader and any new voters to catch up
+   * (`checking`), the set of voters to change (`voters`), or the pending requests to finish
+   * (`draining`).
    */
   readonly phase: 'checking' | 'voters' | 'draining';
   /** Deadline of the current phase, after which the transfer is aborted. */
@@ -123,7 +124,10 @@ export interface RaftState {
   wanted: MembershipRequest | null;
   /** Identifies the latest forced takeover in this log's history; 0 if there was none (takeover.ts). */
   epoch: number;
-  /** True while this replica, having forced a takeover, waits out the delay before it becomes leader. */
+  /**
+   * True while this replica has forced a takeover but is still waiting for the takeover's delay to
+   * pass before it becomes leader.
+   */
   opening: boolean;
   /** When a snapshot was last sent to each replica that missed the latest forced takeover. */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
@@ -175,7 +179,9 @@ export interface RaftExtension {
   deliver(state: RaftState, context: RaftContext, from: ReplicaId, message: RaftMessage): void;
   /** Called after the log changes at or after index `from`, since the cluster configuration may have changed. */
   onLogChanged(state: RaftState, from: number): void;
-  /** Called for the request at `lastApplied`, also if it was skipped as a duplicate. */
+  /**
+   * Called after the request at index `lastApplied` has been applied, or skipped as a duplicate.
+   */
   onApplied(state: RaftState, context: RaftContext, request: Request, reply: Reply): void;
   /** Called when a follower needs entries that the leader has compacted. */
   sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
@@ -194,8 +200,9 @@ export const FOLLOWER: RaftRole = { kind: 'follower' };
 export const majority = ({ length }: readonly unknown[]): number => majorityOf(length);
 
 /**
- * Counts the voters that pass `reached`, and the majority needed (§5.2). During joint consensus, reports on whichever
- * configuration is further from its majority.
+ * Counts the voters for which `reached` returns true, and returns that count with the number of
+ * voters and the size of a majority (§5.2). During joint consensus, the result is for the group
+ * that is further from its majority.
  */
 export function gathered(
   { configuration }: RaftState,
@@ -207,7 +214,7 @@ export function gathered(
       of: group.length,
       need: majority(group),
     }))
-    .reduce((least, each) => (each.need - each.have > least.need - least.have ? each : least));
+    .reduce((least, count) => (count.need - count.have > least.need - least.have ? count : least));
 }
 
 export function elected(state: RaftState, votes: ReadonlySet<ReplicaId>): boolean {
@@ -215,17 +222,27 @@ export function elected(state: RaftState, votes: ReadonlySet<ReplicaId>): boolea
   return have >= need;
 }
 
-/** True if a log ending at (lastLogIndex, lastLogTerm) is at least as up to date as this one (§5.4.1). */
+/**
+ * Returns true if a log that ends at (lastLogIndex, lastLogTerm) is at least as up to date as this
+ * replica's log (§5.4.1).
+ */
 export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: number): boolean {
   const last = lastIndex(state.log);
   const lastTerm = termAt(state.log, last);
   return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= last);
 }
 
-/** The sequence number for a new membership change request, higher than any that this replica knows of. */
+/**
+ * Returns the sequence number for a new membership change request, which is higher than any that
+ * this replica knows of.
+ */
 export const nextOrder = ({ configuration, wanted }: RaftState): number =>
   Math.max(configuration.order, wanted?.order ?? 0) + 1;
 
+/**
+ * Returns the vote to write to disk. This is the replica's vote, unless the injected bug
+ * `vote-not-persisted` is on.
+ */
 export const writtenVote = ({ votedFor }: RaftState, { bug }: RaftConfig): ReplicaId | null =>
   bug === 'vote-not-persisted' ? null : votedFor;
 

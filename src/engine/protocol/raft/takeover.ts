@@ -1,6 +1,12 @@
 /**
- * Forced takeover, like etcd's `--force-new-cluster` (not part of Raft). One replica starts a new epoch by committing
- * its whole log and naming new voters. The others roll back writes that it lacks.
+ * Implements a forced takeover, like etcd's `--force-new-cluster`. This is not part of Raft, and
+ * deliberately gives up Raft's safety.
+ *
+ * One replica commits its whole log, names new voters, and becomes leader without an election. This
+ * starts a new epoch, whose number every message then carries. A replica that meets a higher epoch
+ * replaces its log with a snapshot from that epoch, and so rolls back any writes that the new
+ * leader lacks, even acknowledged writes. Messages from a lower epoch are never passed to ordinary
+ * Raft.
  */
 import type { Branches, Input, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
@@ -48,7 +54,7 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
 }
 
 /** Each takeover reserves this many epoch numbers for the forced membership changes that may follow it. */
-const CONTINUATIONS = 2 ** 20;
+const EPOCHS_PER_TAKEOVER = 2 ** 20;
 
 /**
  * Returns the epoch for a forced takeover. Epochs are ordered by the number of takeovers, then by the number of forced
@@ -56,7 +62,9 @@ const CONTINUATIONS = 2 ** 20;
  */
 function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: Takeover): number {
   const known = Math.floor(Math.max(epoch, after) / members.length);
-  const next = yields ? known + 1 : (Math.floor(known / CONTINUATIONS) + 1) * CONTINUATIONS;
+  const next = yields
+    ? known + 1
+    : (Math.floor(known / EPOCHS_PER_TAKEOVER) + 1) * EPOCHS_PER_TAKEOVER;
   return next * members.length + self;
 }
 
@@ -81,7 +89,8 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` replaces the state machine with a copy. Put the original back, as only it knows which keys just changed.
+  // `install` replaces the state machine's state with a copy. Put the original back afterwards,
+  // because only the original records which keys just changed.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
@@ -196,7 +205,11 @@ export const raftBranches: Branches<RaftTypes> = {
   },
 };
 
-/** A retry can reach two branches, and be confirmed by one although it has no effect on the other. */
+/**
+ * Records that a request had no effect when it was applied. This matters after a takeover, because
+ * a retried request can reach two branches of the log, and be confirmed by one branch although it
+ * has no effect on the other.
+ */
 export function recordRejection(
   state: RaftState,
   { machine }: RaftContext,

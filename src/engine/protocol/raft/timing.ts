@@ -2,7 +2,10 @@ import type { Micros } from '../../model.ts';
 
 type RaftTiming = Record<'electionTimeoutMin' | 'electionTimeoutMax' | 'heartbeat', Micros>;
 
-/** Fills in the defaults: timeouts of 150-300 ms (§9.3), heartbeats every 50 ms. */
+/**
+ * Returns Raft's timers with the defaults filled in: an election timeout of 150 to 300 ms (§9.3 of
+ * the paper), and a heartbeat every 50 ms.
+ */
 export const raftTiming = ({
   electionTimeoutMin = 150_000,
   electionTimeoutMax = 300_000,

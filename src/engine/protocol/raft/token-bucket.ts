@@ -11,6 +11,10 @@ export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micro
   return next - now > SECOND ? null : next;
 }
 
+/**
+ * The token bucket of each service, stored as the time at which the bucket will be full again. A
+ * service without an entry has a full bucket.
+ */
 export type Buckets = ReadonlyMap<string, Micros>;
 export const FULL: Buckets = new Map();
 

@@ -1,6 +1,7 @@
 /**
- * Leadership transfer (dissertation 3.10). The leader stops taking requests, brings its successor up to date and sends
- * TimeoutNow. It then steps down at once, because the successor can be elected before the lease expires.
+ * Implements leadership transfer (dissertation 3.10). The leader stops taking requests, brings its
+ * successor up to date, and sends it TimeoutNow. The leader then steps down at once, because the
+ * successor can be elected before the old leader's lease expires.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
@@ -41,7 +42,7 @@ export function abortTransfer(state: RaftState, lead: LeaderState, context: Raft
   learnLeader(state, context, state.self);
 }
 
-/** Returns the leadership transfer, advanced to its next phase if the current one is complete. */
+/** Returns the leadership transfer, advanced to its next phase if its current phase is complete. */
 function advanced(
   state: RaftState,
   lead: LeaderState,
@@ -94,8 +95,8 @@ export function holdForSuccessor(
 }
 
 /**
- * Keeps this replica's forwarded requests pending during a leadership transfer, because the old leader will still
- * answer each one or send it back.
+ * Keeps this replica's forwarded requests pending during a leadership transfer, because the old
+ * leader will still answer each request or send it back.
  */
 export function keepForwarded({ forwarded }: RaftState): void {
   for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });

@@ -1,7 +1,12 @@
+/**
+ * Describes Raft's messages to the kernel: their size, class and processing time, and the
+ * operations and versions that they concern.
+ */
+
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
 import type { RaftMessage } from './messages.ts';
 
-// Modelled sizes in bytes: an RPC with its headers, and one small log entry.
+// The modelled sizes, in bytes, of an RPC with its headers and of one small log entry.
 const MESSAGE_BYTES = 96;
 const ENTRY_BYTES = 64;
 const NO_VERSIONS: readonly VersionId[] = [];
@@ -13,7 +18,10 @@ export function bytes(message: RaftMessage): number {
   return MESSAGE_BYTES + entries * ENTRY_BYTES;
 }
 
-/** Classifies a message. Appends without entries, and their replies, are heartbeats. */
+/**
+ * Returns a message's class. An AppendEntries without entries counts as a heartbeat, and so does
+ * its reply.
+ */
 export function messageClass(message: RaftMessage): MessageClass {
   switch (message.kind) {
     case 'append-entries':
@@ -38,14 +46,18 @@ export function messageClass(message: RaftMessage): MessageClass {
 }
 
 /**
- * A message's processing time. Heartbeats and votes skip the host's queue, so that load alone cannot trigger elections.
+ * Returns a message's processing time. Heartbeats and votes skip the host's queue, so that high
+ * load alone cannot trigger elections.
  */
 export function serviceMicros(message: RaftMessage, unit: Micros): Micros {
   const kind = messageClass(message);
   return kind === 'beat' || kind === 'vote' ? 0 : unit;
 }
 
-/** Rejects a forwarded request when the queue is full. It was never logged, so the failure is definite. */
+/**
+ * Returns the reply to a forwarded request that was rejected by a full queue, or null for any other
+ * message. The request was never logged, so it definitely failed.
+ */
 export function refusal(message: RaftMessage): RaftMessage | null {
   if (message.kind !== 'forward') return null;
   const reply = { outcome: 'failed', why: 'overload', answeredBy: [] } as const;
@@ -53,8 +65,9 @@ export function refusal(message: RaftMessage): RaftMessage | null {
 }
 
 /**
- * True for messages that the network must not duplicate: forwarded client requests and the replies to them. If a
- * request were duplicated, one copy could be refused while the other is applied.
+ * Returns true for the messages that the network must not duplicate: forwarded client requests and
+ * the replies to them. If a request were duplicated, one copy could be refused while the other is
+ * applied.
  */
 export const once = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
@@ -92,7 +105,10 @@ export function serves(message: RaftMessage): OperationId {
   }
 }
 
-/** Fast path for trace hashing: returns the fields to hash for AppendEntries and its reply, otherwise null. */
+/**
+ * Lists the numeric fields of an AppendEntries or its reply, to speed up trace hashing. Returns
+ * null for other messages, which the hasher scans itself.
+ */
 export function numbers(message: RaftMessage): readonly number[] | null {
   const { kind } = message;
   if (kind === 'append-entries') {

@@ -1,4 +1,7 @@
-/** Code shared by the blockchain protocols: computes the wallet balances after a chain of blocks. */
+/**
+ * Code shared by the blockchain protocols, for their mempools and for the wallet balances that
+ * result from a chain of blocks.
+ */
 import { INITIAL } from '../../model.ts';
 import type {
   HeldVersion,
@@ -48,7 +51,10 @@ export interface Applied {
 export const requestIdsIn = (blocks: readonly LedgerBlock[]): OperationId[] =>
   blocks.flatMap(({ requests }) => requests.map(({ id }) => id));
 
-/** Modelled sizes in bytes of a message or block header, and of one request. */
+/**
+ * The modelled size, in bytes, of a message header or block header. `REQUEST_BYTES` is the size of
+ * one request.
+ */
 export const HEADER_BYTES = 96;
 export const REQUEST_BYTES = 64;
 export const bytesOfBlocks = (blocks: readonly LedgerBlock[]): number =>
@@ -80,7 +86,10 @@ export function inspectChain(
   return { blocks, mempool, operations };
 }
 
-/** Exposes a replica's confirmed wallet balances to the metrics. A higher block counts as a newer version. */
+/**
+ * Returns the `Protocol` methods that expose a replica's confirmed wallet balances to the metrics.
+ * A value from a higher block counts as a newer version.
+ */
 export function walletsView<T extends ProtocolTypes>(
   confirmedIn: (state: T['State']) => Applied,
   replicasIn: (state: T['State']) => readonly ReplicaId[],
@@ -120,8 +129,8 @@ export function checkWalletsOnly(
 }
 
 /**
- * The versions to pass to the next protocol at a mode switch, excluding initial values. They get very early timestamps,
- * so that any write after the switch wins.
+ * Returns the versions to pass to the next protocol at a mode switch, excluding initial values.
+ * They get very early timestamps, so that any write after the switch wins.
  */
 export const writtenVersions = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
   versions

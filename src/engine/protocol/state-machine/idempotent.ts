@@ -15,7 +15,10 @@ export interface Pending extends Reply {
 }
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
-/** Builds the reply to operation `id` from the outcome recorded in the key's value. Null if there is none. */
+/**
+ * Builds the reply to operation `id` from the outcome that is recorded in the key's value. Returns
+ * null if no outcome is recorded yet.
+ */
 export function recordedReply(
   kindOf: KindOf,
   reply: Reply,

@@ -1,4 +1,7 @@
-/** The register state machine: a key-value map with read, write, update and cas. It is unaware of logs and replicas. */
+/**
+ * The register state machine: a key-value map with read, write, update and compare-and-set. It
+ * knows nothing of logs or replicas.
+ */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
 import { INITIAL, isBare } from '../../model.ts';
@@ -76,20 +79,22 @@ function applyOperation(
   const { id, op } = request;
   if (op.f === 'read') return answer(state, op);
   const seen = valueOf(state, op.key);
-  const left = outcomeOf(request, op, seen, context);
-  if (left === 'insufficient') {
+  const result = outcomeOf(request, op, seen, context);
+  if (result === 'insufficient') {
     const limited = op.f === 'update' && context.kindOf(op.key).limited?.(seen, op.change);
     if (limited) return { outcome: 'failed', ...limited, answeredBy: NO_REPLICAS };
-    return { outcome: 'declined', why: left, seen, answeredBy: NO_REPLICAS };
+    return { outcome: 'declined', why: result, seen, answeredBy: NO_REPLICAS };
   }
-  if (left === 'mismatch') return { outcome: 'failed', why: left, seen, answeredBy: NO_REPLICAS };
-  const { data } = left;
-  state.cells.set(op.key, { value: isBare(left) ? { id, data } : { id, ...left }, logIndex });
-  // Replies to blind writes omit `seen`: they say nothing about the value replaced.
+  if (result === 'mismatch')
+    return { outcome: 'failed', why: result, seen, answeredBy: NO_REPLICAS };
+  const { data } = result;
+  state.cells.set(op.key, { value: isBare(result) ? { id, data } : { id, ...result }, logIndex });
+  // Replies to deletes and blind writes omit `seen`, because those operations do not read the value
+  // that they replace.
   if (data === null) return { outcome: 'ok', answeredBy: NO_REPLICAS };
   if (op.f === 'write') return { outcome: 'ok', data, answeredBy: NO_REPLICAS };
-  if (isBare(left)) return { outcome: 'ok', seen, data, answeredBy: NO_REPLICAS };
-  const { data: _, ...more } = left;
+  if (isBare(result)) return { outcome: 'ok', seen, data, answeredBy: NO_REPLICAS };
+  const { data: _, ...more } = result;
   return { outcome: 'ok', seen, data, ...more, answeredBy: NO_REPLICAS };
 }
 
@@ -102,7 +107,7 @@ interface Applied {
   readonly reply: Reply;
 }
 
-const RECENT = 128;
+const APPLY_CACHE_SIZE = 128;
 
 const isSame = (a: Value, b: Value): boolean =>
   a === b || (a.id === b.id && a.data === b.data && a.is === b.is && a.mark === b.mark);
@@ -112,12 +117,12 @@ function cachedApply(
   kindOf: KindOf,
   writer: ReplicaId,
 ): StateMachine<RegisterMachineState>['apply'] {
-  const recent = new Array<Applied | undefined>(RECENT);
+  const recent = new Array<Applied | undefined>(APPLY_CACHE_SIZE);
   return (state, request, index, term) => {
     const { key } = request.op;
     const before = state.cells.get(key);
     const seen = before?.value ?? ABSENT;
-    const known = recent[index & (RECENT - 1)];
+    const known = recent[index & (APPLY_CACHE_SIZE - 1)];
     const isKnown = known?.request === request && known.index === index && known.term === term;
     if (isKnown && isSame(known.seen, seen)) {
       if (known.cell) state.cells.set(key, known.cell);
@@ -126,7 +131,7 @@ function cachedApply(
     const reply = applyOperation(state, request, index, { kindOf, replica: writer + term });
     const after = state.cells.get(key);
     const cell = after === before ? undefined : after;
-    recent[index & (RECENT - 1)] = { request, term, index, seen, cell, reply };
+    recent[index & (APPLY_CACHE_SIZE - 1)] = { request, term, index, seen, cell, reply };
     return reply;
   };
 }

@@ -9,9 +9,12 @@ import { blockOf, proposalsIn, sealed } from './state.ts';
 import type { TendermintConfig, TendermintOut, TendermintState } from './state.ts';
 
 interface Equivocation {
-  /** The proposals to send to replica `to` instead of the real one. */
+  /** Returns the proposals to send to replica `to` instead of the real proposal. */
   proposals(state: TendermintState, real: BlockProposal, to: ReplicaId): BlockProposal[];
-  /** Returns the votes that a Byzantine replica sends back to the correct replica whose vote it `heard`. */
+  /**
+   * Returns the votes that a Byzantine replica sends back to a correct replica, after receiving
+   * that replica's vote `heard`.
+   */
   votes(state: TendermintState, heard: Vote): Vote[];
 }
 
@@ -34,7 +37,10 @@ const split: Equivocation = {
 const drawn = <T>({ config }: TendermintState, keys: readonly number[], options: readonly T[]): T =>
   options[hashIntegers([config.seed, ...keys]) % options.length]!;
 
-/** Proposals for a Byzantine proposer to pick from: valid blocks, invalid ones, and one with a false `validRound`. */
+/**
+ * Returns the proposals from which a Byzantine proposer picks: valid blocks, invalid blocks, and a
+ * proposal with a false `validRound`.
+ */
 function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[] {
   const waiting = [...state.mempool.values()];
   const whole = blockOf(state, waiting);
@@ -92,7 +98,10 @@ const random: Equivocation = {
 
 const BY_SETTING: Record<TendermintConfig['equivocation'], Equivocation> = { split, random };
 
-/** A Byzantine replica's broadcast: it sends the real message only to itself, and forged proposals to others. */
+/**
+ * Broadcasts a message as a Byzantine replica does. The real message goes only to the replica
+ * itself, and the others get forged proposals.
+ */
 export function sendConflicting(state: TendermintState, message: Signed, out: TendermintOut): void {
   const { self, config } = state;
   out.send(self, message);
@@ -108,7 +117,7 @@ export function sendConflicting(state: TendermintState, message: Signed, out: Te
   if (sent.size > 1) out.note({ kind: 'block-equivocated', height, round });
 }
 
-/** A Byzantine replica answers the votes of the honest replica `from` with forged votes. */
+/** Makes a Byzantine replica answer the votes of the honest replica `from` with forged votes. */
 export function answerVotes(
   state: TendermintState,
   from: ReplicaId,

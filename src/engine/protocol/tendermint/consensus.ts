@@ -1,6 +1,14 @@
 /**
- * Tendermint: Algorithm 1 of Buchman, Kwon and Milosevic, "The latest gossip on BFT consensus" (arXiv:1807.04938).
- * Unlike in the paper, a new height starts only when a request is pending or a peer has started it.
+ * Implements Tendermint, following Algorithm 1 of Buchman, Kwon and Milosevic, "The latest gossip
+ * on BFT consensus" (arXiv:1807.04938). With 3f + 1 replicas, it tolerates f Byzantine replicas.
+ *
+ * Each height decides one block, in one or more rounds of three steps: propose, prevote and
+ * precommit. A replica that sees 2f + 1 prevotes for a block locks on it and precommits it, and 2f
+ * + 1 precommits decide the block. The locks prevent a later round from deciding a different block.
+ * Each `upon` rule of the paper is a function here, and `applyRules` runs them until none fires.
+ *
+ * Unlike in the paper, a new height starts only when a request is pending or a peer has started
+ * that height.
  */
 import type { BlockId } from '../state-machine/blocks.ts';
 import { sendConflicting } from './byzantine.ts';
@@ -33,7 +41,10 @@ export const NEW_HEIGHT: Readonly<Consensus> = {
 /** One `upon` rule of the Tendermint paper's Algorithm 1. Returns true if it fired. */
 type Rule = (state: TendermintState, out: TendermintOut) => boolean;
 
-/** Persists a message before sending it, so that a restarted replica never signs a conflicting one. */
+/**
+ * Sends a signed message to all replicas. It is persisted first, so that a restarted replica never
+ * signs a conflicting message.
+ */
 function broadcast(state: TendermintState, message: Signed, out: TendermintOut): void {
   const { round, step, locked, valid, log, config } = state;
   state.messagesToSelf = [...state.messagesToSelf, message];
@@ -72,7 +83,7 @@ function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
   state.scheduledTimeouts = [];
 }
 
-/** `StartRound` of the Tendermint paper (Algorithm 1, lines 11-21). */
+/** Starts a round. This is `StartRound` in the Tendermint paper (Algorithm 1, lines 11-21). */
 function startRound(state: TendermintState, round: number, out: TendermintOut): true {
   const height = heightOf(state);
   const by = state.self;
@@ -127,10 +138,10 @@ const uponPrevotesForBlock: Rule = (state, out) => {
   const { round, step } = state;
   if (step === 'propose' || state.valid?.round === round) return false;
   const block = proposalsIn(state).find(
-    (one) =>
-      one.round === round &&
-      hasQuorum(state, 'prevote', round, one.block.id) &&
-      isValid(state, one.block),
+    (proposal) =>
+      proposal.round === round &&
+      hasQuorum(state, 'prevote', round, proposal.block.id) &&
+      isValid(state, proposal.block),
   )?.block;
   if (!block) return false;
   state.valid = { block, round };
@@ -213,8 +224,8 @@ const uponLaterRound: Rule = (state, out) => {
 };
 
 /**
- * The Tendermint paper lets the rules fire in any order. Those that start timeouts come last, so that no timeout is
- * started for a phase that can already finish.
+ * The rules, in order of priority. The Tendermint paper lets them fire in any order. The rules that
+ * start timeouts come last, so that no timeout is started for a phase that can already finish.
  */
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,

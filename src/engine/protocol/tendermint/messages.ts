@@ -2,7 +2,10 @@ import type { OperationId, ReplicaId, Request } from '../../model.ts';
 import type { LedgerBlock, BlockId, Transaction } from '../state-machine/blocks.ts';
 
 interface SignedBy {
-  /** The signer. Models a signature: other replicas may relay the message but cannot forge it. */
+  /**
+   * The replica that signed the message. This field models a signature: other replicas may relay
+   * the message but cannot forge it.
+   */
   readonly by: ReplicaId;
   readonly height: number;
   readonly round: number;
@@ -35,7 +38,10 @@ export type TendermintMessage =
       readonly log: readonly Signed[];
       readonly requests: readonly Request[];
     }
-  /** For a replica that is behind: the proposal and the 2f + 1 precommits of each block that it lacks. */
+  /**
+   * Sent to a replica that is behind. It holds the proposal and the 2f + 1 precommits of each block
+   * that the replica lacks.
+   */
   | { readonly kind: 'commit'; readonly log: readonly Signed[] };
 
 interface InRound {

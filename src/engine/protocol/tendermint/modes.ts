@@ -1,6 +1,9 @@
 import type { ModePreset } from '../record.ts';
 
-/** Tendermint always needs more than two thirds of the replicas, and ignores the read and write levels. */
+/**
+ * The mode for Tendermint. It always needs more than two thirds of the replicas, and ignores the
+ * read and write levels.
+ */
 export const TENDERMINT_MODES = {
   bft: {
     protocol: 'tendermint',

@@ -30,7 +30,10 @@ import {
 import type { Consensus, TendermintConfig, TendermintState } from './state.ts';
 import { tendermintProtocol as protocol } from './tendermint.ts';
 
-/** Replica limit: votes are gossiped all-to-all, so the work per block is cubic in the replica count. */
+/**
+ * The maximum number of replicas. Votes are gossiped from all replicas to all, so the work per
+ * block is cubic in their number.
+ */
 const REPLICAS_MAX = 16;
 
 const schema = v.strictObject({
@@ -66,11 +69,14 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
   };
 }
 
-/** The highest vote count for any one value (including nil) in the current prevote or precommit phase. */
+/**
+ * Returns the highest vote count for any one value (including nil) in the current prevote or
+ * precommit phase, and the count that is needed.
+ */
 function tallyOf(state: TendermintState): VoteTally {
   const step = state.step === 'precommit' ? 'precommit' : 'prevote';
-  const counts = state.log.map((one) =>
-    one.kind === step ? votesFor(state, step, state.round, one.value).length : 0,
+  const counts = state.log.map((message) =>
+    message.kind === step ? votesFor(state, step, state.round, message.value).length : 0,
   );
   return { step, have: Math.max(0, ...counts), need: quorumOf(state) };
 }
@@ -106,10 +112,16 @@ function inspect(state: TendermintState): TendermintInspection {
     proposer: proposerOf(state, height, Math.max(0, round)),
     quorum: quorumOf(state),
     isByzantine: isByzantine(state),
-    votes: log.filter((one): one is Vote => one.kind !== 'proposal' && one.round === round),
+    votes: log.filter(
+      (message): message is Vote => message.kind !== 'proposal' && message.round === round,
+    ),
   };
 }
 
+/**
+ * Describes Tendermint to the rest of the engine: its settings, and how to build and inspect its
+ * replicas.
+ */
 export const tendermint = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,

@@ -25,7 +25,10 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /** The Byzantine replicas. Correct replicas never use this list to detect them. */
+  /**
+   * The Byzantine replicas. Correct replicas never use this list to detect which replicas are
+   * Byzantine.
+   */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
   /** Seed for the `random` equivocation strategy. */
@@ -45,7 +48,7 @@ export interface Consensus {
   step: 'propose' | 'prevote' | 'precommit';
   locked: BlockInRound | null;
   valid: BlockInRound | null;
-  /** The proposals and votes of this height. Replaced, never mutated. */
+  /** The proposals and votes of this height. The array is replaced and never mutated. */
   log: readonly Signed[];
 }
 
@@ -68,7 +71,9 @@ export interface TendermintState extends Consensus, Applied {
   readonly awaitingReply: Set<OperationId>;
   /** Messages that this replica sent to itself and has not received yet. They await a disk sync or are queued. */
   messagesToSelf: readonly Signed[];
-  /** Messages that arrived early from faster replicas: those for the first round of the next height. */
+  /**
+   * The messages for the first round of the next height, which arrived early from faster replicas.
+   */
   nextHeightMessages: readonly Signed[];
   /** The timeouts already scheduled in this round. The paper schedules each only once per round. */
   scheduledTimeouts: readonly TendermintTimer[];
@@ -96,10 +101,13 @@ export const heightOf = (state: TendermintState): number => state.block.height +
 export const isByzantine = ({ config, self }: TendermintState): boolean =>
   config.byzantine.includes(self);
 
-/** f: the most Byzantine replicas that n replicas tolerate. */
+/** Returns f, the largest number of Byzantine replicas that n replicas can tolerate. */
 export const toleratedOf = (n: number): number => Math.floor((n - 1) / 3);
 
-/** Quorum size: over two thirds (2f + 1 of 3f + 1), so any two quorums share a correct replica. */
+/**
+ * Returns the quorum size for n replicas. It is more than two thirds (2f + 1 of 3f + 1), so that
+ * any two quorums share a correct replica.
+ */
 export const quorumAmong = (n: number): number => Math.floor((2 * n) / 3) + 1;
 
 export function quorumOf({
@@ -128,12 +136,16 @@ export const sealed = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => ({
 export const blockOf = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
   sealed({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
 
-/** True if a block's id equals its hash. Votes refer to blocks by id, so a forged id could steal votes. */
+/**
+ * Returns true if a block's id equals its hash. Votes refer to blocks by id, so a block with a
+ * forged id could steal another block's votes.
+ */
 export const isSealed = (block: LedgerBlock): boolean => block.id === hashOf(block);
 
 /**
- * The paper's valid(v): the block continues this chain, and no request would take effect twice. A payment that
- * exceeds the balance is valid, and is declined when the block is applied.
+ * Returns true if the block continues this chain and no request in it would take effect twice. This
+ * is valid(v) in the Tendermint paper. A payment that exceeds the balance is valid, and is declined
+ * when the block is applied.
  */
 export const isValid = (
   state: TendermintState,
@@ -153,18 +165,24 @@ export const isSameMessage = (a: Signed, b: Signed): boolean =>
 export const proposalsIn = ({ log }: TendermintState): BlockProposal[] =>
   log.filter((message) => message.kind === 'proposal');
 
-/** A round's votes for one value. Each replica appears at most once, as the log has no duplicates. */
+/**
+ * Returns a round's votes for one value. Each replica appears at most once, because the log has no
+ * duplicates.
+ */
 export const votesFor = (
   { log }: TendermintState,
   kind: Vote['kind'],
   round: number,
   value: BlockId | null,
-): Signed[] => log.filter((one) => one.round === round && one.kind === kind && one.value === value);
+): Signed[] =>
+  log.filter(
+    (message) => message.round === round && message.kind === kind && message.value === value,
+  );
 
 /** Counts the replicas that sent a message in `round`. If `kind` is given, only votes of that kind count. */
 export function sendersIn({ log }: TendermintState, round: number, kind?: Vote['kind']): number {
   const senders = new Set<ReplicaId>();
-  for (const one of log)
-    if (one.round === round && (kind ?? one.kind) === one.kind) senders.add(one.by);
+  for (const message of log)
+    if (message.round === round && (kind ?? message.kind) === message.kind) senders.add(message.by);
   return senders.size;
 }

@@ -41,7 +41,9 @@ function addIfUndecided(state: TendermintState, request: Request): void {
   if (!state.replies.has(request.id)) addToMempool(state.mempool, request);
 }
 
-/** Reads go into a block like writes, which makes them linearizable. */
+/**
+ * Handles a client request. Reads go into a block just as writes do, which makes them linearizable.
+ */
 function invoke(state: TendermintState, request: Request, out: TendermintOut): void {
   const reply = state.replies.get(request.id);
   if (reply) return out.respond(request.id, reply);
@@ -54,7 +56,8 @@ function gossip(state: TendermintState, out: TendermintOut): void {
   const log = isByzantine(state) ? [] : state.log;
   const requests = [...state.awaitingReply].map((id) => state.mempool.get(id)!);
   sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
-  // A replica also sends its votes and proposals to itself. Resend any not yet received: a full queue may drop them.
+  // A replica also sends its votes and proposals to itself. Resend any that have not arrived yet,
+  // because a full queue may have dropped them.
   for (const message of state.messagesToSelf) out.send(state.self, message);
   state.recentlyHeardFrom = [[], state.recentlyHeardFrom[0]];
 }
@@ -104,7 +107,7 @@ const CLASSES: Readonly<Record<TendermintMessage['kind'], MessageClass>> = {
 };
 
 const blocksIn = (message: TendermintMessage): LedgerBlock[] =>
-  signedIn(message).flatMap((one) => (one.kind === 'proposal' ? [one.block] : []));
+  signedIn(message).flatMap((signed) => (signed.kind === 'proposal' ? [signed.block] : []));
 
 export const tendermintProtocol: Protocol<TendermintTypes> = {
   name: 'tendermint',

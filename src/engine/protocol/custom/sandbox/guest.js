@@ -1,20 +1,27 @@
-// Runs inside QuickJS, as text. It freezes all that outlives an event, and returns the function that runs one.
+// This script is loaded as text and runs inside QuickJS. It freezes everything that outlives an
+// event, and returns the function that runs one event. `callHost` calls out to sandbox.ts.
 // oxlint-disable no-restricted-globals, no-restricted-properties, no-extend-native, no-unused-expressions, max-lines-per-function
 (callHost) => {
   'use strict';
   const { parse, stringify } = JSON;
   const { freeze, getPrototypeOf, preventExtensions } = Object;
 
-  /** The host remembers the problem, so catching the error does not help. */
+  /**
+   * Reports a problem to sandbox.ts and throws. The run stops even if the user's code catches the
+   * error.
+   */
   const stop = (cause, detail, more) => {
     callHost(`stop\n${stringify({ cause, detail, ...more })}\n`);
     throw new Error(detail);
   };
 
-  /** What `toJson` is converting: `state`, `disk`, or the arguments of the method called `ownerName`. */
+  /**
+   * The value that `toJson` is converting, and its name: `state`, `disk`, or the method whose
+   * arguments it holds.
+   */
   let owned, ownerName;
 
-  /** The path from `owned` to a value in it, such as `.votes[0]`. */
+  /** Returns the path from `owned` to a value inside it, such as `.votes[0]`. */
   function pathTo(wanted) {
     const paths = new Map([[owned, '']]);
     for (const [value, path] of paths) {
@@ -43,7 +50,7 @@
       notJson(type.name, this);
     };
   };
-  // A Set or Map becomes an object with one field, which reads well in Inspect.
+  // Convert a Set or Map to an object with one field, which is easy to read in the Inspect panel.
   Set.prototype.toJSON = function () {
     return { 'new Set': [...this] };
   };
@@ -54,13 +61,18 @@
     if (value?.['new Set']) return new Set(value['new Set']);
     return value?.['new Map'] ? new Map(value['new Map']) : value;
   };
-  /** Reviving is slow, so the host says whether the text needs it. */
+  /**
+   * Parses JSON. Restoring Sets and Maps is slow, so it is done only if `hasCollections` is true.
+   */
   const fromJson = (json, hasCollections) => (hasCollections ? parse(json, revive) : parse(json));
 
   const finite = (_, value) =>
     typeof value === 'number' && !Number.isFinite(value) ? notJson(`${value}`, value) : value;
 
-  /** NaN and Infinity would become null. Looking for them is slow, so only a new text with a null is searched. */
+  /**
+   * Converts a value to JSON, and rejects NaN and Infinity, which would silently become null.
+   * Looking for them is slow, so it is done only if the JSON has changed and contains a null.
+   */
   function toJson(name, value, before) {
     ownerName = name;
     owned = value;
@@ -68,7 +80,10 @@
     return json !== before && json.includes('null') ? stringify(value, finite) : json;
   }
 
-  /** Calls that the host has not seen yet. Leaving the interpreter is slow, so those without a result go together. */
+  /**
+   * `queued` holds the `node` calls that have not been sent to sandbox.ts yet. Leaving the
+   * interpreter is slow, so calls that have no result are sent in batches.
+   */
   let queued, queuedCount, queuedMax, sendsStacks, isDeclaring;
 
   function flush(name) {
@@ -80,7 +95,10 @@
     return result && fromJson(result, result.includes('{"new '));
   }
 
-  /** `arity` drops the index and array that `map` and `forEach` pass. */
+  /**
+   * Creates a method of `node`. Arguments beyond `arity` are dropped, such as the index and array
+   * that `map` and `forEach` pass.
+   */
   const method =
     (name, arity = Infinity, { isEffect = false, hasResult = !isEffect } = {}) =>
     (...given) => {
@@ -102,7 +120,10 @@
   const [print, push, truncate] = [effect('log'), effect('list.push'), effect('list.truncate')];
   const readClock = method('now');
 
-  /** The current event. `state` and `disk` are parsed only if the handler uses them. */
+  /**
+   * The variables of the current event. `state` and `disk` are parsed only if the handler uses
+   * them.
+   */
   let header, listLength, now, stateJson, diskJson, state, disk, hasCollections, isListChanged;
 
   const node = {
@@ -177,7 +198,10 @@
     }
   }
 
-  /** The top level is evaluated anew for each event, so a change to it would be lost. Freezing makes that an error. */
+  /**
+   * Deeply freezes a top-level constant. The top level is evaluated again for each event, so a
+   * change to the constant would be lost. Freezing makes such a change an error.
+   */
   function freezeConstant(value) {
     if (!isObject(value) || !Object.isExtensible(value)) return;
     if (value instanceof RegExp) return;
@@ -193,7 +217,8 @@
       /\s+/,
     );
   const generator = function* () {};
-  // No property leads to these prototypes, but syntax or a call does.
+  // Collect objects whose prototypes must be frozen too, but cannot be reached through the
+  // properties of any global.
   const hidden = [
     generator,
     [].values(),
@@ -205,7 +230,8 @@
     new Set().values(),
   ];
   [RegExp, Function].forEach(refuseInJson);
-  // Code made from a string would escape the checks of the source.
+  // Remove the `Function` constructors, because code built from a string would bypass the checks of
+  // the source.
   delete Function.prototype.constructor;
   delete getPrototypeOf(generator).constructor;
   for (const name of Object.getOwnPropertyNames(globalThis)) {
@@ -216,7 +242,10 @@
   globalThis.console = { log: node.log, warn: node.log, error: node.log };
   freezeReachable([globalThis, node, ...hidden]);
 
-  /** What the exported `raftState` returns, as JSON. The host has the list already. */
+  /**
+   * Returns the result of the user's `raftState` as JSON. If the log is `node.list`, it is left
+   * out, because the engine already has that list.
+   */
   function declared(raftState) {
     isDeclaring = true;
     const { role, term, votedFor, commitIndex, log } = raftState(node) ?? {};
@@ -224,7 +253,10 @@
     return stringify({ role, term, votedFor, commitIndex, isList, log: isList ? [] : log });
   }
 
-  /** The flags are those of `sandbox.ts`. */
+  /**
+   * Runs one handler, and returns the new state and the queued calls as lines of text. The bits of
+   * `flags` are defined in sandbox.ts.
+   */
   function runEvent(declare, flags, name, headerJson, stateBefore, diskBefore) {
     hasCollections = (flags & 1) !== 0;
     queuedMax = flags & 2 ? 0 : 32;

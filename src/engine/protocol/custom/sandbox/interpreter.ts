@@ -3,7 +3,8 @@
  * the fuel (see fuel.ts). Memory is limited by giving WebAssembly a fixed size, because QuickJS's
  * own memory limit is not reliable there.
  */
-// Every project that compiles this file needs the declarations, and a module cannot import ambient ones.
+// Use a triple-slash reference, because every TypeScript project that compiles this file needs the
+// ambient declarations in assets.d.ts, and a module cannot import them.
 // oxlint-disable-next-line typescript/triple-slash-reference
 /// <reference path="./assets.d.ts" />
 import { gunzipSync } from 'fflate';

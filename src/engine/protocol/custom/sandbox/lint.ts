@@ -61,7 +61,10 @@ function hidesState(maker: AnyNode): boolean {
     return nodes
       .filter((node) => node.type === 'MethodDefinition' && node.kind !== 'constructor')
       .flatMap(changedIn)
-      .some((target) => target.type === 'MemberExpression' && target.property.type === 'PrivateIdentifier');
+      .some(
+        (target) =>
+          target.type === 'MemberExpression' && target.property.type === 'PrivateIdentifier',
+      );
   if (!('params' in maker)) return false;
   const { body, params } = maker;
   const statements = body.type === 'BlockStatement' ? body.body : [];

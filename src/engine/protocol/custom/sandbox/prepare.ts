@@ -151,7 +151,9 @@ export function prepareSource(source: string): PreparedSource {
   const { program, plain, exported } = withoutExports(parsed, STRICT + text);
   refuseUnavailable(program);
   const lines = new Map<string, number>();
-  const [functions, constants, classes]: [string[], string[], string[]] = [[], [], []];
+  const functions: string[] = [];
+  const constants: string[] = [];
+  const classes: string[] = [];
   for (const statement of program.body) {
     const line = lineOf(statement);
     const declare = (list: string[], name: string): void => {

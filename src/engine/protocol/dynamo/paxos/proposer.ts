@@ -37,7 +37,8 @@ import type {
   WritingProposal,
 } from './types.ts';
 
-const hasNewVersion = (proposal: Proposal): proposal is WritingProposal => proposal.version !== null;
+const hasNewVersion = (proposal: Proposal): proposal is WritingProposal =>
+  proposal.version !== null;
 
 const isQuorum = (step: DynamoStep, { quorum }: Proposer, replicas: readonly ReplicaId[]) =>
   shortage(quorum, replicas, regionOf(step.config)) === null;
