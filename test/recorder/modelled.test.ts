@@ -16,12 +16,12 @@ test.each([
   ['Cassandra, `ONE`', recorded('cassandra-one-none')],
   ['Tunable', () => modelledHistory('tunable', 1)],
   ['Cassandra, `QUORUM`', recorded('cassandra-quorum-none')],
-])('the manual’s figures for %s are those of its history of the experiment', (name, history) => {
+])('the documented figures for %s are those of its history of the experiment', (name, history) => {
   const { lanes, stale, dirty, lost } = figuresOfRecording(history());
   const answered = lanes.pairs
     .flatMap(({ reads, writes }) => [reads, writes])
     .map((lane) => `${lane.answeredInFault} of ${lane.askedInFault}`);
-  const rows = pageAt('src/docs/models.md')
+  const rows = pageAt('test/recorder/README.md')
     .text.split('\n')
     .map((line) => line.split(/ *\| */).slice(1, -1));
   expect(rows).toContainEqual([name, ...answered, stale, dirty, lost].map(String));

@@ -99,13 +99,13 @@ test.each([
   expect(settingsCaveats(en, grid).length).toBeLessThan(8);
 });
 
-test('etcd’s caveats give the figures of the manual', () => {
+test('etcd’s caveats give the documented figures', () => {
   const caveats = settingsCaveats(en, measured(plan(THREE, 700, { deadline: '5 s' })));
-  const manual = readFileSync('src/docs/decide-method.md', 'utf8').replace(/\s+/g, ' ');
+  const notes = readFileSync('src/tools/model/decision/README.md', 'utf8').replace(/\s+/g, ' ');
   expect(caveats.join()).toMatch(/5000 ms and a heartbeat of 500 ms.* advises 7000 ms and 700 ms/);
-  expect(manual).toMatch(/700 ms they are 5 s and 500 ms.{0,40} advises 7 s and 700 ms/);
+  expect(notes).toMatch(/700 ms they are 5 s and 500 ms.{0,40} advises 7 s and 700 ms/);
   for (const figure of ['for about 11 s', 'in the first 5 s'])
-    for (const said of [caveats.join(), manual]) expect(said).toContain(figure);
+    for (const said of [caveats.join(), notes]) expect(said).toContain(figure);
 });
 
 test('only a figure that equals its default is called assumed', () => {
