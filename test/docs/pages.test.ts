@@ -72,6 +72,12 @@ test('the documentation check detects a dead link, a dead anchor and a missing s
   expect(missingSources(page)).toEqual(['kernel/no.ts']);
 });
 
+test('the manual has at most 22,000 words, counted as by `wc -w`', () => {
+  const manual = PAGES.filter(({ path }) => path.startsWith('src/docs/'));
+  const words = manual.flatMap(({ text }) => text.match(/\S+/g) ?? []);
+  expect(words.length).toBeLessThanOrEqual(22_000);
+});
+
 test('every page of the manual can be reached from the README', () => {
   const reached = new Set([readme.path]);
   for (const path of reached) {
