@@ -21,8 +21,11 @@ const isLeftOut = (name: string): boolean =>
 /** Files that the app works without. It shows the essay itself, at `?cap`. */
 const SEEN =
   /^(cap|recordings)\/|^manual\/.*\.(webp|woff2)$|\.schema\.json$|^icon-512|^assets\/(strip-types|essay)-/;
-/** The manual's pages for programmers. Most visitors never open them, so they too are saved only once they are read. */
-const REFERENCE = /^manual\/(api|changelog|commands|decide-method|formats|json)\.html$/;
+/**
+ * The manual's two pages about the command line are also saved only once they are read. With them, the offline copy
+ * would exceed its budget of 2.5 MB.
+ */
+const REFERENCE = /^manual\/(commands|json)\.html$/;
 /** The chunks that the playground does not load: those of the pages, of the workers' other roles, and of the sandbox. */
 const REST_CHUNKS = [
   'inspect|my-work|editor|whiteboard|ladder|textbook',
