@@ -23,6 +23,7 @@ const INTERVENING: ReadonlySet<string> = new Set<keyof Actions>([
   'intervene',
   'pay',
   'payTogether',
+  'payStepByStep',
   'change',
   'read',
 ]);

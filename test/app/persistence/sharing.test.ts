@@ -236,6 +236,7 @@ describe('opening a share link', () => {
     const attempts: readonly (() => void)[] = [
       () => actions.cut(ISLAND),
       () => actions.pay('asha', 100),
+      () => actions.payStepByStep('asha', 100),
       () => actions.read('ravi'),
       () => actions.intervene({ kind: 'crash', host: 'bkc' }),
       () => actions.heal(ISLAND),
