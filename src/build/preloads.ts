@@ -24,7 +24,7 @@ const LATE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
   homework: ['course.en', 'learn.en', 'whiteboard.en'],
   decide: ['layout.en', 'kit.en'],
   operate: ['layout.en', 'kit.en'],
-  ask: ['ask.en'],
+  ask: ['ask.en', 'course.en', 'learn.en', 'whiteboard.en'],
   build: ['tools.en'],
   lab: ['tools.en'],
   code: ['tools.en'],

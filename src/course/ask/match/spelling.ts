@@ -17,7 +17,9 @@ const swapsOf = (word: string): string[] =>
 export class Spelling {
   private readonly knownStems = new Set<string>();
   /** Only concepts, titles and stop words: among all words, any foreign one would have a near neighbour. */
-  private readonly targets = new MiniSearch<{ id: string }>({ fields: ['id'] });
+  private readonly targets = new Set<string>();
+  /** Finds targets that are near a word. It is filled on demand, because most questions have no misspelt word. */
+  private readonly targetIndex = new MiniSearch<{ id: string }>({ fields: ['id'] });
 
   constructor(knownWords: readonly string[]) {
     this.learn(knownWords);
@@ -31,7 +33,7 @@ export class Spelling {
   }
 
   addTargets(words: readonly string[]): void {
-    for (const id of this.learn(words)) if (!this.targets.has(id)) this.targets.add({ id });
+    for (const word of this.learn(words)) this.targets.add(word);
   }
 
   correct(word: string, isUnfinished: boolean): string {
@@ -47,7 +49,9 @@ export class Spelling {
 
   /** People seldom get the first letter wrong, whereas different words often differ only there. */
   private nearest(word: string, options: { prefix: true } | { fuzzy: number }): string | undefined {
-    return this.targets
+    const { targets, targetIndex } = this;
+    for (const id of [...targets].slice(targetIndex.documentCount)) targetIndex.add({ id });
+    return targetIndex
       .search(word, options)
       .map(({ id }) => id as string)
       .find((target) => target[0] === word[0]);

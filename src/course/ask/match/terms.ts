@@ -79,7 +79,12 @@ const PHRASES = new Map(
   ),
 );
 const LONGEST_PHRASE = 5;
-const PHRASE_STARTS = new Set([...PHRASES.keys()].map((phrase) => phrase.split(' ')[0]));
+/** For the first stem of each phrase, the stems that can follow it. This rules out most words quickly. */
+const SECOND_STEMS = new Map<string, Set<string>>();
+for (const phrase of PHRASES.keys()) {
+  const [first, second] = phrase.split(' ');
+  if (second) SECOND_STEMS.set(first!, (SECOND_STEMS.get(first!) ?? new Set()).add(second));
+}
 
 const STOP_STEMS = new Set(stemsOf(STOP_WORDS));
 /** A stop word may share its stem with a concept, as “case” does with CAS. */
@@ -96,8 +101,10 @@ export function termsIn(words: readonly string[]): string[] {
   const terms: string[] = [];
   for (let at = 0; at < stems.length;) {
     const stem = stems[at]!;
-    const conceptOf = (count: number) => PHRASES.get(stems.slice(at, at + count).join(' '));
-    let length = PHRASE_STARTS.has(stem) ? Math.min(LONGEST_PHRASE, stems.length - at) : 1;
+    const conceptOf = (count: number) =>
+      PHRASES.get(count === 1 ? stem : stems.slice(at, at + count).join(' '));
+    const mayStartPhrase = SECOND_STEMS.get(stem)?.has(stems[at + 1]!) ?? false;
+    let length = mayStartPhrase ? Math.min(LONGEST_PHRASE, stems.length - at) : 1;
     while (length > 1 && conceptOf(length) === undefined) length--;
     const isPlain = stem.length > 1 && !STOP_STEMS.has(stem) && !/^\d+(?:ms?|s)?$/.test(stem);
     const term = conceptOf(length) ?? (isPlain ? stem : undefined);
