@@ -116,11 +116,12 @@ function listenForKeys({ app, screen }: Parts): void {
  * Preloads the panels' code and caches the app for offline use. To save the visitor's data, the
  * offline cache is filled only after they have clicked or pressed a key.
  */
-function fetchTheRestLater({ store }: App, gate: Gate): void {
+function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
   // Ignore a failed preload. A panel that fails to load is fetched again when it is opened.
   const preload = async (): Promise<void> => {
     await new Promise<void>((resolve) => gate.whenOpen(resolve));
     await fetchPanels(store.getState().language).catch(() => undefined);
+    if (!isMetered()) preloadQueries();
   };
   const acted = new Promise<void>((resolve) => {
     // Ignore the press while an update is on offer, since it may be on the Reload button. Giving

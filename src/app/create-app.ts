@@ -167,6 +167,7 @@ class Application implements App {
   readonly frame: App['frame'] = () => this.session.frame;
   readonly onFrame: App['onFrame'] = (listener) => this.session.onFrame(listener);
   readonly openReplays: App['openReplays'] = (...args) => this.session.client.openReplays(...args);
+  readonly preloadQueries = (): void => this.session.client.preloadQueries();
   readonly comparedApps: App['comparedApps'] = () => this.comparisons?.apps ?? [];
 
   readonly start = (): void => {

@@ -180,6 +180,7 @@ export class ComparisonRun implements App {
   readonly frame: App['frame'] = () => this.view.frames.latest;
   readonly onFrame: App['onFrame'] = (listener) => this.view.frames.subscribe(listener);
   readonly openReplays: App['openReplays'] = (...args) => this.view.client.openReplays(...args);
+  readonly preloadQueries = (): void => this.view.client.preloadQueries();
   readonly comparedApps: App['comparedApps'] = () => [];
 
   /** True if the run has not reached the playhead or has pending interventions. */

@@ -26,6 +26,8 @@ export interface App extends StoreAndActions {
    * is already compiled.
    */
   readonly openReplays: OpenTaskWorker;
+  /** Makes the run's worker download the code that panels such as Inspect will need. */
+  readonly preloadQueries: () => void;
   readonly start: () => void;
   readonly save: () => void;
   readonly stop: () => void;

@@ -11,6 +11,7 @@ export const feature: Feature = {
       id: 'inspect',
       ofOneRun: true,
       modeless: true,
+      preload: true,
       load: async () => (await import('./drawer.tsx')).InspectDrawer,
     },
   ],

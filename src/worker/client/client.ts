@@ -238,6 +238,10 @@ export class EngineClient {
     this.post({ type: 'branches', runId: this.runId, branches });
   }
 
+  preloadQueries(): void {
+    this.post({ type: 'preload-queries', runId: this.runId });
+  }
+
   query(query: RunQuery): void {
     if (query.kind === 'no-step') this.pendingQueries.delete('step');
     else this.pendingQueries.set(query.kind, query);

@@ -224,6 +224,8 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
         return;
       case 'query':
         return startQuery(ports, hosted, message, keepWorking);
+      case 'preload-queries':
+        return ports.loadQueryRunner(() => undefined);
       case 'rest':
         hosted.isLookaheadStopped = true;
         return;

@@ -114,6 +114,8 @@ type RunRequest =
   | { readonly type: 'branches'; readonly branches: readonly Branch[] }
   /** Asks for data that the current frame does not contain. A newer query of the same kind replaces this one. */
   | { readonly type: 'query'; readonly query: RunQuery }
+  /** Downloads the code that answers queries, so that the first query does not wait for it. */
+  | { readonly type: 'preload-queries' }
   /**
    * Starts a replay task. If `request` is null, ends the tasks with this `replayId` and frees their
    * simulations. The tasks keep running even if the run is dropped.
