@@ -50,6 +50,7 @@ function stillShell(): ShellContext {
     start: () => undefined,
     stop: () => undefined,
     save: () => undefined,
+    preloadQueries: () => undefined,
   };
   return { app, words: en, language: 'en', screen: createScreen(), isPrerendering: true };
 }
