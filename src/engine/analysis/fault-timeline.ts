@@ -1,4 +1,12 @@
-/** Which faults are in force when. It follows from the interventions alone, so it is the same under every mode. */
+/**
+ * Works out which faults are active at each time of a run. The result depends only on the run's
+ * interventions (its faults and repairs), and not on how the protocol reacts to them.
+ *
+ * Each fault is first paired with its repair to form a `FaultSpan`. The starts and ends of all
+ * spans then divide the run into consecutive `FaultPeriod`s, each with a fixed set of active
+ * faults. The queries of `FaultTimeline` combine periods into windows, the time spans over which
+ * request outcomes are counted.
+ */
 import type { SplitSpan } from '../measure/outcomes/judge.ts';
 import type { SideOf } from '../measure/outcomes/places.ts';
 import { INSTANT, WHOLE_RUN } from '../measure/outcomes/types.ts';
@@ -11,33 +19,45 @@ import { sidesWithIds } from '../scenario/sides.ts';
 import type { Intervention, Scenario, Run } from '../scenario/types.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
+/**
+ * One fault on one target, from its start until its repair. `until` is Infinity if it is never
+ * repaired.
+ */
 interface FaultSpan {
   readonly kind: WindowFault;
-  /** The link, host or pair of hosts. */
+  /**
+   * The id of the affected link or host, or the ids of a pair of hosts. It is empty for a storm.
+   */
   readonly target: string;
   readonly since: Micros;
   until: Micros;
 }
 
+/** A span of simulated time. `until` is null if the span has not ended yet. */
 export type Stretch = Pick<OutcomeWindow, 'since' | 'until'>;
 
+/** The sides of a network partition, and a function that returns the side of a site. */
 export interface Partition {
   readonly sides: ReturnType<typeof sidesWithIds>;
   readonly sideOf: SideOf;
 }
 
-/** A stretch of the run in which the same faults are in force. */
+/** A time span during which the set of active faults does not change. The set may be empty. */
 interface FaultPeriod {
   readonly since: Micros;
   readonly until: Micros;
   readonly faultKinds: readonly WindowFault[];
   readonly partition: Partition | undefined;
-  /** Identifies the sides, the hosts that are down and the blocked pairs. Empty if every host hears every other. */
+  /**
+   * A string that identifies who can reach whom: it lists the partition's sides, the hosts that are
+   * down and the blocked pairs of hosts. It is empty if every host can reach every other host.
+   */
   readonly sidesKey: string;
-  /** The faults that begin with it. */
+  /** The faults that begin at the start of this period. */
   readonly begun: readonly FaultSpan[];
 }
 
+/** Maps each kind of repair to the kind of fault that it ends. */
 const REPAIRS = {
   heal: 'cut',
   restart: 'crash',
@@ -50,36 +70,41 @@ type FaultChange = readonly [kind: WindowFault, targets: readonly string[], isOn
 
 const isDowntime = ({ kind }: FaultSpan): boolean => kind === 'crash' || kind === 'pause';
 
-const changesReach = (span: FaultSpan): boolean =>
+const affectsReachability = (span: FaultSpan): boolean =>
   isDowntime(span) || span.kind === 'block' || span.kind === 'hold';
 
 /**
- * A fault window begins with a new fault. If windows are split whenever the sides change (`followsSides`), one also
- * begins with a partial repair that leaves some replicas cut off.
+ * Returns true if a fault window can start with this period. A window normally starts with a new
+ * fault. If windows are split whenever the partition's sides change (`OutcomeScope.followsSides`),
+ * a window can also start with a partial repair that leaves some replicas cut off.
  */
 const canBeginWindow = ({ begun, sidesKey }: FaultPeriod): boolean =>
   begun.length > 0 || sidesKey !== '';
 
-function targetsOf(one: Intervention): readonly string[] {
-  if ('fibres' in one) return one.fibres;
-  if ('pairs' in one) return one.pairs.map((pair) => pair.join(' '));
-  return 'host' in one ? [one.host] : [];
+function targetsOf(intervention: Intervention): readonly string[] {
+  if ('fibres' in intervention) return intervention.fibres;
+  if ('pairs' in intervention) return intervention.pairs.map((pair) => pair.join(' '));
+  return 'host' in intervention ? [intervention.host] : [];
 }
 
-function changeOf({ hosts, fibres }: Scenario, one: Intervention): FaultChange | null {
-  if (one.kind === 'skew') {
-    const usual = hosts.find(({ id }) => id === one.host)?.clockOffset ?? 0;
-    return ['skew', [one.host], one.offset !== usual];
+/** Returns the fault that an intervention starts or ends, or null if it does neither. */
+function faultChangeOf({ hosts, fibres }: Scenario, intervention: Intervention): FaultChange | null {
+  if (intervention.kind === 'skew') {
+    const usual = hosts.find(({ id }) => id === intervention.host)?.clockOffset ?? 0;
+    return ['skew', [intervention.host], intervention.offset !== usual];
   }
-  if (one.kind === 'set') {
-    const { what, id } = parseSetPath(one.path)!;
+  if (intervention.kind === 'set') {
+    const { what, id } = parseSetPath(intervention.path)!;
     const usual = what === 'loss' ? fibres.find((fibre) => fibre.id === id)?.loss : 0;
-    return what === 'rate' ? null : [what, [id], one.value > (usual ?? 0)];
+    return what === 'rate' ? null : [what, [id], intervention.value > (usual ?? 0)];
   }
-  const [, fault] = Object.entries(REPAIRS).find((pair) => pair.includes(one.kind)) ?? [];
-  return fault ? [fault, targetsOf(one), fault === one.kind] : null;
+  const [, fault] = Object.entries(REPAIRS).find((pair) => pair.includes(intervention.kind)) ?? [];
+  return fault ? [fault, targetsOf(intervention), fault === intervention.kind] : null;
 }
 
+/**
+ * Pairs each fault with its repair, and returns the resulting time spans in order of their start.
+ */
 export function spansOf(scenario: Scenario, interventions: readonly Intervention[]): FaultSpan[] {
   const spans: FaultSpan[] = [];
   const open = new Map<string, FaultSpan>();
@@ -108,8 +133,8 @@ export function spansOf(scenario: Scenario, interventions: readonly Intervention
     if (intervention.kind === 'crash')
       change(intervention.at, ['pause', [intervention.host], false]);
     if (intervention.kind === 'pause' && open.has(`crash ${intervention.host}`)) continue;
-    const made = changeOf(scenario, intervention);
-    if (made) change(intervention.at, made);
+    const faultChange = faultChangeOf(scenario, intervention);
+    if (faultChange) change(intervention.at, faultChange);
   }
   return spans;
 }
@@ -127,6 +152,10 @@ function partitionOf(
 
 export class FaultTimeline {
   private readonly faultPeriods: readonly FaultPeriod[];
+  /**
+   * The time spans in which the network is partitioned. Consecutive periods with the same sides are
+   * merged.
+   */
   private readonly splits: (SplitSpan & { readonly name: string })[] = [];
   private readonly downtimesByHost: readonly (readonly FaultSpan[])[];
 
@@ -146,7 +175,7 @@ export class FaultTimeline {
       );
       const sidesKey = [
         ...(partition?.sides ?? []).map(({ id, name }) => `${id}:${name}`),
-        ...active.filter(changesReach).map(({ target }) => target),
+        ...active.filter(affectsReachability).map(({ target }) => target),
       ]
         .sort()
         .join();
@@ -170,7 +199,10 @@ export class FaultTimeline {
     return this.faultPeriods.map(({ since }) => since);
   }
 
-  /** Every stretch up to `now` in which some fault was in force. */
+  /**
+   * Returns the time spans up to `now` in which at least one fault was active. Adjacent periods are
+   * merged.
+   */
   faultyStretches(now: Micros): Stretch[] {
     const stretches: Stretch[] = [];
     for (const { since, until, faultKinds } of this.faultPeriods) {
@@ -181,35 +213,42 @@ export class FaultTimeline {
     return stretches;
   }
 
+  /** Returns true if the host was crashed or paused at any time between `from` and `to`. */
   readonly wasDown = (host: number, from: Micros, to: Micros): boolean =>
     this.downtimesByHost[host]!.some(({ since, until }) => since <= to && from < until);
 
-  /** From the latest fault that hit a healthy system until all faults were repaired. Null before the first fault. */
+  /**
+   * Returns the latest fault window, which runs from a fault that hit a healthy system until all
+   * faults were repaired. Returns null before the first fault.
+   */
   latestFaultWindow(now: Micros): OutcomeWindow | null {
     return windowOf(this.latestFaultPeriods(now), now);
   }
 
   /**
-   * The part of the latest fault since the sides last changed, as they also do with a crash or a block. Once the sides
-   * have joined, their window stays until another fault begins, even if some cable is still cut.
+   * Returns the part of the latest fault window that began when reachability between the hosts last
+   * changed, through a cut, a crash or a blocked pair of hosts. After all hosts are connected
+   * again, the same window is returned until another fault begins, even if some cable is still cut.
    */
   latestSidesWindow(now: Micros): OutcomeWindow | null {
-    const own = this.latestFaultPeriods(now);
-    const last = lasting(own, now).findLast(canBeginWindow);
-    if (!last) return windowOf(own, now);
+    const periods = this.latestFaultPeriods(now);
+    const last = withoutBriefPeriods(periods, now).findLast(canBeginWindow);
+    if (!last) return windowOf(periods, now);
     const differs = ({ sidesKey }: FaultPeriod): boolean => sidesKey !== last.sidesKey;
-    const at = own.indexOf(last);
-    const changed = own.findLastIndex((one, index) => index < at && differs(one));
-    const start = own.findIndex((one, index) => index > changed && canBeginWindow(one));
-    const end = own.findIndex((one, index) => index > at && differs(one));
-    const window = windowOf(own.slice(start, end < 0 ? undefined : end), now)!;
-    const leavesOut = ({ since, until, faultKinds }: FaultPeriod): boolean =>
+    const at = periods.indexOf(last);
+    const changed = periods.findLastIndex((period, index) => index < at && differs(period));
+    const start = periods.findIndex((period, index) => index > changed && canBeginWindow(period));
+    const end = periods.findIndex((period, index) => index > at && differs(period));
+    const window = windowOf(periods.slice(start, end < 0 ? undefined : end), now)!;
+    const hasSameFault = ({ since, until, faultKinds }: FaultPeriod): boolean =>
       until - since >= INSTANT && faultKinds.some((kind) => window.faults.includes(kind));
-    if (!own.slice(0, start).some(leavesOut)) return window;
-    const [span, other] = own[start]!.begun;
+    // Mark the window as partial if it leaves out an earlier period with the same kind of fault.
+    if (!periods.slice(0, start).some(hasSameFault)) return window;
+    const [span, other] = periods[start]!.begun;
     return { ...window, partial: span?.kind === 'crash' && !other ? { crashed: span.target } : {} };
   }
 
+  /** Returns the latest unbroken sequence of periods with active faults that began by `now`. */
   private latestFaultPeriods(now: Micros): readonly FaultPeriod[] {
     const end =
       1 +
@@ -222,9 +261,13 @@ export class FaultTimeline {
     return this.faultPeriods.slice(start, end);
   }
 
-  /** The latest partition's last sides, and since when the network was split. `until` is null while it still is. */
+  /**
+   * Returns the latest partition with the sides that it had last, and the time span in which the
+   * network was split. `until` is null if the network is still split. Returns null if there has
+   * been no partition.
+   */
   latestSplit(now: Micros): (Partition & { since: Micros; until: Micros | null }) | null {
-    const past = lasting(
+    const past = withoutBriefPeriods(
       this.faultPeriods.filter(({ since }) => since <= now),
       now,
     );
@@ -235,15 +278,22 @@ export class FaultTimeline {
     return { ...partition!, since: past[first]!.since, until: until <= now ? until : null };
   }
 
+  /**
+   * Returns the last partition within a window, if there is any. A window that covers the whole run
+   * has none.
+   */
   latestPartition({ kind, since, until }: OutcomeWindow, now: Micros): Partition | undefined {
     if (kind === 'run') return undefined;
-    const own = this.faultPeriods.filter(
+    const periods = this.faultPeriods.filter(
       (period) => period.until > since && period.since < (until ?? now + 1),
     );
-    return lasting(own, now).findLast(({ partition }) => partition)?.partition;
+    return withoutBriefPeriods(periods, now).findLast(({ partition }) => partition)?.partition;
   }
 
-  /** The stretch around `at` in which no fault began or ended. Its kind is `run` if none was in force. */
+  /**
+   * Returns the window around the time `at` in which no fault began or ended. The window's kind is
+   * `run` if no fault was active.
+   */
   periodAt(at: Micros, now: Micros): OutcomeWindow {
     const period = this.faultPeriods.findLast(({ since }) => since <= at);
     if (period?.faultKinds.length) return windowOf([period], now)!;
@@ -251,6 +301,10 @@ export class FaultTimeline {
     return { ...WHOLE_RUN, since: period?.since ?? 0, until: until <= now ? until : null };
   }
 
+  /**
+   * Returns the first time at or after `at` when a new fault window can start, or Infinity if there
+   * is none.
+   */
   readonly nextFaultAt = (at: Micros): Micros =>
     this.faultPeriods.find((period) => period.since >= at && canBeginWindow(period))?.since ??
     Infinity;
@@ -262,11 +316,15 @@ export class FaultTimeline {
 function windowOf(periods: readonly FaultPeriod[], now: Micros): OutcomeWindow | null {
   if (periods.length === 0) return null;
   const { until } = periods.at(-1)!;
-  const faults = [...new Set(lasting(periods, now).flatMap(({ faultKinds }) => faultKinds))];
+  const faults = [...new Set(withoutBriefPeriods(periods, now).flatMap(({ faultKinds }) => faultKinds))];
   return { kind: 'fault', since: periods[0]!.since, until: until <= now ? until : null, faults };
 }
 
-function lasting(stretches: readonly FaultPeriod[], now: Micros): readonly FaultPeriod[] {
-  const long = stretches.filter(({ since, until }) => until > now || until - since >= INSTANT);
-  return long.length > 0 ? long : stretches;
+/**
+ * Drops the periods that have ended and were shorter than `INSTANT`, unless that would drop all of
+ * them.
+ */
+function withoutBriefPeriods(periods: readonly FaultPeriod[], now: Micros): readonly FaultPeriod[] {
+  const long = periods.filter(({ since, until }) => until > now || until - since >= INSTANT);
+  return long.length > 0 ? long : periods;
 }

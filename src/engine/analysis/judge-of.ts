@@ -2,7 +2,10 @@ import { RequestJudge } from '../measure/outcomes/judge.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { FaultTimeline } from './fault-timeline.ts';
 
-/** A judge of the simulation's requests as they stand now, and the faults that it goes by. */
+/**
+ * Creates a `RequestJudge`, which classifies the outcome of each request, for the simulation's
+ * current state. Also returns the timeline of faults that the judge uses.
+ */
 export function judgeOf({ scenario, requests, played, now }: Simulation) {
   const timeline = new FaultTimeline(scenario, requests.measurer.world, played);
   const { wasDown, partitionAt, nextFaultAt } = timeline;

@@ -1,4 +1,7 @@
-/** What the live metrics show: the figures of now, the time line's seconds, and what the recent faults cost. */
+/**
+ * Computes the data for the live metrics: the counts of the most recent requests, the per-second
+ * series for the time line, and the number of requests that each recent fault affected.
+ */
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import { countRecent } from '../measure/outcomes/recent.ts';
 import { countAnswers, countSample } from '../measure/outcomes/sample.ts';
@@ -23,30 +26,44 @@ import type { SideLane } from './side-lanes.ts';
 import { counterAt } from './outcomes.ts';
 import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 
+/** The counts of the most recent requests, which the availability and consistency meters show. */
 export interface RecentOutcomes extends RecentCounts {
-  /** Null for the present. Otherwise the window that a step names, or the latest in which anything was asked. */
+  /**
+   * The window that these counts cover, or null if they describe the present. It is either the
+   * window that a lesson step or system has named, or the latest window that had any requests.
+   */
   readonly window: OutcomeWindow | null;
   readonly answers: AnswerCounts;
+  /**
+   * The same counts for each lane of the time line. A lane holds the clients on one side of a
+   * partition.
+   */
   readonly lanes: readonly (SideLane & RecentCounts & { readonly answers: AnswerCounts })[];
-  /** By the index of the client's site. */
+  /** The counts for each site, indexed by the site of the request's client. */
   readonly byPlace: readonly SampleCounts[];
-  /** How many of the answers came at the first try. */
+  /** The number of requests that were answered without a retry. */
   readonly firstTry: number;
 }
 
-/** The confirmed writes that the whole run has lost. */
+/** A summary of the confirmed writes that were permanently lost during the whole run. */
 interface ErasedWrites {
   readonly count: number;
-  /** How much too high the balance is without them. Null unless they all paid from, or into, one account. */
+  /**
+   * The amount by which the balance is too high because these writes were lost. It is null unless
+   * they are all payments from, or deposits into, the same account.
+   */
   readonly excess: number | null;
 }
 
 export interface LiveOutcomes {
   readonly now: RecentOutcomes;
-  /** What the verdict covers: the named window, else the run since its last switch of mode. */
+  /**
+   * The outcomes on which the consistency verdict is based. They cover the window that a lesson
+   * step or system has named or, if there is none, the run since its last switch of mode.
+   */
   readonly judged: Outcomes<Side>;
   readonly erased: ErasedWrites;
-  /** Of the latest partition. */
+  /** The lanes of the time line, one for each side of the latest partition. */
   readonly lanes: readonly SideLane[];
   /** The run's faults, oldest first. */
   readonly bands: readonly FaultBand[];
@@ -62,7 +79,8 @@ function recentOutcomes(
   const { now } = simulation;
   const named = counter.window(scope);
   const isNamed = named.kind === 'named';
-  // The latest request decides, so that a figure never expires.
+  // Use the period of the latest request instead of the current period, so that the meters keep
+  // their numbers when no new requests arrive.
   const window = isNamed ? named : faults.periodAt(seconds.latestDueAt ?? now, now);
   const { since } = window;
   const until = (window.until ?? now + 1) - 1;
@@ -73,7 +91,8 @@ function recentOutcomes(
   );
   const all = counted.flatMap(({ requests }) => requests);
   const overall = lanes.length > 1 ? countRecent(judge, seconds, span, () => true) : counted[0]!;
-  // The verdict starts again at a switch of mode, so earlier answers must not be counted beside it.
+  // The consistency verdict is reset when the mode is switched, so leave out the answers from
+  // before the switch.
   const answersOf = (requests: readonly AnyRequest[]): AnswerCounts =>
     countAnswers(
       judge,
@@ -102,7 +121,10 @@ function recentOutcomes(
   };
 }
 
-/** Adds up the confirmed writes that are lost for good. A write that a live replica still holds is only at risk. */
+/**
+ * Sums up the confirmed writes that are permanently lost. A rolled-back write that a live replica
+ * still holds is only at risk, and is not counted.
+ */
 function erasedWritesOf({ judge, includesRequest }: OutcomeCounter): ErasedWrites {
   const { history, lostWrites, measurer } = judge.source;
   const hasRollback = lostWrites.some(({ cause }) => cause === 'rollback');
@@ -124,6 +146,7 @@ function erasedWritesOf({ judge, includesRequest }: OutcomeCounter): ErasedWrite
   return { count, excess: isMoney && accounts.size === 1 ? excess : null };
 }
 
+/** Returns the per-second series for the time line, and the numbers for the live metrics. */
 export function countLive(
   simulation: Simulation,
   scope: OutcomeScope = {},

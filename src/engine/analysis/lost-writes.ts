@@ -5,13 +5,16 @@ import type { KeySubset } from '../measure/subset.ts';
 import { counterAt } from './outcomes.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
-/** The requests that a window counts as `lostWrite`, found without reading the whole history. */
+/**
+ * Returns the requests that count as `lostWrite` in a window. It starts from the list of lost
+ * writes, to avoid reading the whole history.
+ */
 export function lostWritesIn(
   simulation: Simulation,
   window: OutcomeWindow,
-  part?: KeySubset,
+  keySubset?: KeySubset,
 ): OperationRecord[] {
-  const { judge, includesRequest } = counterAt(simulation, part);
+  const { judge, includesRequest } = counterAt(simulation, keySubset);
   const requests = judge.source;
   return requests.lostWrites
     .flatMap(({ version }) => requests.history.operation(version) ?? [])

@@ -1,4 +1,7 @@
-/** Describes the simulated model to the user: each service's full configuration and the network's delays. */
+/**
+ * Builds the model card, which shows the user what is simulated: the full configuration of each
+ * service, and the delays of the network.
+ */
 import { expected } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
@@ -31,6 +34,7 @@ export interface ModelCard {
   /** The range of one-way delays over all pairs of sites that have hosts, using the shortest routes. */
   readonly pairs: DelayRange | null;
   readonly cables: DelayRange | null;
+  /** The range of one-way delays between a client and the site of its host. */
   readonly access: DelayRange | null;
   readonly deadline: DelayRange | null;
   readonly disk: DelayRange | null;
@@ -55,11 +59,11 @@ export function scenarioModelCard(scenario: Scenario): ModelCard {
   const disks = scenario.hosts.flatMap(({ disk }) => (disk ? [delayRangeOf(disk)] : []));
   return {
     services,
-    pairs: pairSpan(scenario),
-    cables: widest(scenario.fibres.map(({ latency }) => delayRangeOf(latency))),
-    access: widest(scenario.clients.map(({ access }) => delayRangeOf(access))),
-    deadline: widest(deadlines),
-    disk: widest(disks),
+    pairs: sitePairDelayRange(scenario),
+    cables: enclosingRange(scenario.fibres.map(({ latency }) => delayRangeOf(latency))),
+    access: enclosingRange(scenario.clients.map(({ access }) => delayRangeOf(access))),
+    deadline: enclosingRange(deadlines),
+    disk: enclosingRange(disks),
     detectionDelay: scenario.detectionDelay,
     loss: Math.max(0, ...scenario.fibres.map(({ loss }) => loss ?? 0)),
     fromEpisode: JSON.stringify(mumbai.fibres) === JSON.stringify(scenario.fibres),
@@ -79,11 +83,11 @@ export function delayRangeOf(latency: LatencySpec): DelayRange {
       return { least: latency.scale, most: null };
     case 'mixture':
     default:
-      return widest(latency.parts.map(({ of }) => delayRangeOf(of))) ?? { least: 0, most: null };
+      return enclosingRange(latency.parts.map(({ of }) => delayRangeOf(of))) ?? { least: 0, most: null };
   }
 }
 
-function widest(spans: readonly DelayRange[]): DelayRange | null {
+function enclosingRange(spans: readonly DelayRange[]): DelayRange | null {
   if (spans.length === 0) return null;
   const most = spans.some((span) => span.most === null)
     ? null
@@ -96,7 +100,7 @@ interface RouteDelay extends DelayRange {
   readonly expectedLatency: number;
 }
 
-function joined(first: RouteDelay, second: RouteDelay): RouteDelay {
+function concatRoutes(first: RouteDelay, second: RouteDelay): RouteDelay {
   const most = first.most === null || second.most === null ? null : first.most + second.most;
   return {
     expectedLatency: first.expectedLatency + second.expectedLatency,
@@ -105,7 +109,11 @@ function joined(first: RouteDelay, second: RouteDelay): RouteDelay {
   };
 }
 
-function pairSpan({ sites, fibres, hosts }: Scenario): DelayRange | null {
+/**
+ * Returns the range of one-way delays between the sites that have hosts. The shortest routes are
+ * found with the Floyd–Warshall algorithm.
+ */
+function sitePairDelayRange({ sites, fibres, hosts }: Scenario): DelayRange | null {
   const routes = new Map<string, RouteDelay>();
   const offer = (a: string, b: string, route: RouteDelay): void => {
     const pair = JSON.stringify([a, b]);
@@ -124,12 +132,12 @@ function pairSpan({ sites, fibres, hosts }: Scenario): DelayRange | null {
       for (const { id: b } of sites) {
         const first = routeOf(a, via);
         const second = routeOf(via, b);
-        if (first && second && a !== b) offer(a, b, joined(first, second));
+        if (first && second && a !== b) offer(a, b, concatRoutes(first, second));
       }
     }
   }
   const places = [...new Set(hosts.map(({ site }) => site))];
-  return widest(
+  return enclosingRange(
     places.flatMap((a) => places.flatMap((b) => (a === b ? [] : (routeOf(a, b) ?? [])))),
   );
 }

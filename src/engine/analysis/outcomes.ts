@@ -1,4 +1,13 @@
-/** The outcomes of a run's requests. Every screen and report takes its counts from here. */
+/**
+ * Counts the outcomes of a run's requests (correct, stale, refused and so on). Every screen and
+ * report takes its counts from here.
+ *
+ * Counts are made for a window, which is a time span such as the whole run or the latest fault.
+ * Counting is incremental: each run has one cached `OutcomeCounter`, which keeps a tally for each
+ * recently used window and adds only the new requests. The counter is replaced whenever the
+ * simulation is no longer a continuation of what was counted, for example after the user has gone
+ * back in time.
+ */
 import { isInSubset } from '../measure/subset.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { KeySubset } from '../measure/subset.ts';
@@ -23,26 +32,43 @@ import type { NamedWindow, Run, ScenarioFocus } from '../scenario/types.ts';
 import type { Micros } from '../model.ts';
 import type { Availability } from '../measure/measures.ts';
 
+/** Selects the requests to count, and the window to count them in. */
 export interface OutcomeScope {
-  /** Counts only these keys. Pass the same object each time, or counting starts again. */
+  /**
+   * The keys whose requests are counted; by default, all keys. Pass the same object on every call,
+   * because a different object makes the counting start over.
+   */
   readonly keySubset?: KeySubset | undefined;
-  /** Replaces the latest fault's window, once it has begun. */
+  /**
+   * A time span chosen by a lesson or system. Once this span has begun, it is counted instead of
+   * the latest fault's window.
+   */
   readonly namedWindow?: NamedWindow | undefined;
-  /** Starts a fault's window again whenever the sides change. */
+  /** If true, a new fault window starts whenever the sides of the partition change. */
   readonly followsSides?: boolean;
 }
 
 export interface RunOutcomes<S = Side> {
-  /** Of the named window, else of the latest fault, else of the run so far. */
+  /**
+   * The outcomes in the named window if there is one, otherwise during the latest fault, otherwise
+   * in the run so far.
+   */
   readonly outcomes: Outcomes<S>;
   readonly wholeRun: Outcomes<S>;
-  /** The counts of all of the latest fault, if `outcomes` follows the sides and so covers only a part of it. */
+  /**
+   * The outcomes during the whole of the latest fault. It is set only if `outcomes` covers just a
+   * part of that fault, because of `OutcomeScope.followsSides`.
+   */
   readonly wholeFault?: Omit<Outcomes, 'sides'>;
   readonly medians: Readonly<Record<'outcomes' | 'wholeRun', MedianLatencies>>;
+  /** The time spans in which at least one fault was active. */
   readonly faultyStretches: readonly Stretch[];
-  /** The time of the latest fault or repair, or 0. */
+  /** The time of the latest fault or repair, or 0 if there has been none. */
   readonly faultsChangedAt: Micros;
-  /** The availability of reads alone: in `outcomes`, on each of its sides by `id`, and in `wholeRun`. */
+  /**
+   * The availability of reads alone: in the window of `outcomes`, on each side of that window's
+   * partition (by side id), and in the whole run.
+   */
   readonly reads: {
     readonly outcomes: Availability;
     readonly sides: Readonly<Record<number, Availability>>;
@@ -50,14 +76,17 @@ export interface RunOutcomes<S = Side> {
   };
 }
 
-function readsOf({ reads }: WindowTally): Availability {
+function readAvailabilityOf({ reads }: WindowTally): Availability {
   const { answered, closed } = reads.sum();
   return { answered, closed };
 }
 
-const KEPT_TALLIES = 12;
+const MAX_CACHED_TALLIES = 12;
 
-/** Follows a run forwards, through any of its clones. */
+/**
+ * Counts the outcomes of a run incrementally as its time advances. It can continue with any clone
+ * of the simulation, but it cannot go back in time.
+ */
 export class OutcomeCounter {
   readonly judge: RequestJudge;
   readonly includesRequest: (request: AnyRequest) => boolean;
@@ -67,7 +96,7 @@ export class OutcomeCounter {
   private readonly keySubset: KeySubset | undefined;
   readonly wholeRun: WindowTally;
   readonly seconds = new SecondsTally();
-  /** The tallies of the windows that were read last, the latest at the end. */
+  /** A cache of the tallies of recently read windows, with the most recently used last. */
   private tallies: { window: OutcomeWindow; tally: WindowTally; readAt: Micros }[] = [];
   private run: Run;
   private eventsCounted: number;
@@ -87,17 +116,22 @@ export class OutcomeCounter {
     return { wasDown, partitionAt, nextFaultAt };
   }
 
-  /** Moves on to `simulation`. Returns false if that is not a continuation of what has been counted. */
+  /**
+   * Updates the counter to the state of the given simulation. Returns false, and changes nothing,
+   * if that simulation is not a continuation of what has been counted.
+   */
   advance(
     { scenario, played: run, now, events }: Simulation,
     requests: Simulation['requests'],
-    part?: KeySubset,
+    keySubset?: KeySubset,
   ): boolean {
     const before: JudgeSource = this.judge.source;
     const same = run === this.run ? Infinity : sameUntil(this.run.interventions, run.interventions);
-    if (part !== this.keySubset || Math.min(now, same) < before.now || events < this.eventsCounted)
+    if (keySubset !== this.keySubset || Math.min(now, same) < before.now || events < this.eventsCounted)
       return false;
-    // A write stops being lost if its branch of the log wins after all, or an update that had read it is stored.
+    // The counts are invalid if a write that was counted as lost is no longer lost. That happens if
+    // its branch of the log wins after all, or if an update that had read the write is stored
+    // later.
     const isGone = (loss: LostWrite, index: number): boolean => {
       const retained = requests.lostWrites[index];
       return loss.version !== retained?.version || loss.at !== retained.at;
@@ -114,6 +148,10 @@ export class OutcomeCounter {
     return this.faults[followsSides ? 'latestSidesWindow' : 'latestFaultWindow'](now);
   }
 
+  /**
+   * Returns the window to count: the named window once it has begun, otherwise the latest fault,
+   * otherwise the whole run.
+   */
   window(scope: OutcomeScope): OutcomeWindow {
     const { now } = this.judge.source;
     const named = scope.namedWindow;
@@ -138,9 +176,9 @@ export class OutcomeCounter {
       faultyStretches: this.faults.faultyStretches(now),
       faultsChangedAt: this.faults.faultChangeTimes.findLast((at) => at <= now) ?? 0,
       reads: {
-        outcomes: readsOf(tally),
+        outcomes: readAvailabilityOf(tally),
         sides: tally.reads.bySide(this.faults.latestPartition(window, now)?.sideOf),
-        wholeRun: readsOf(this.wholeRun),
+        wholeRun: readAvailabilityOf(this.wholeRun),
       },
     };
   }
@@ -156,56 +194,76 @@ export class OutcomeCounter {
     return { ...counted, sides: asked };
   }
 
-  /** A tally goes on counting a window that has ended since it was last read, but no other that began with it. */
+  /**
+   * Returns the cached tally for a window, or creates a tally. The tally of an open window is
+   * reused if that window has ended since the tally was last read. Otherwise, windows with the same
+   * start and different ends get separate tallies.
+   */
   private tallyOf(window: OutcomeWindow): WindowTally {
     if (window.kind === 'run') return this.wholeRun;
     const alike = this.tallies.filter(
-      (one) => one.window.kind === window.kind && one.window.since === window.since,
+      (entry) => entry.window.kind === window.kind && entry.window.since === window.since,
     );
     const known =
-      alike.find((one) => one.window.until === window.until) ??
-      alike.find((one) => one.window.until === null && one.readAt < window.until!);
+      alike.find((entry) => entry.window.until === window.until) ??
+      alike.find((entry) => entry.window.until === null && entry.readAt < window.until!);
     const tally = known?.tally ?? new WindowTally(this.judge, this.includesRequest, window.since);
-    const others = this.tallies.filter((one) => one !== known).slice(-KEPT_TALLIES);
+    const others = this.tallies.filter((entry) => entry !== known).slice(-MAX_CACHED_TALLIES);
     this.tallies = [...others, { window, tally, readAt: this.judge.source.now }];
     return tally;
   }
 }
 
-/** A simulation and its clones share their `World`, and so one counter: restoring a later keyframe recounts nothing. */
+/**
+ * The cached counter of each run. A simulation and its clones share one `World` object, and
+ * therefore one counter, so restoring a later keyframe (a saved clone) does not count the earlier
+ * requests again.
+ */
 const counters = new WeakMap<World, OutcomeCounter>();
 
-export function counterAt(simulation: Simulation, part?: KeySubset): OutcomeCounter {
+/**
+ * Returns the run's cached counter, updated to the simulation's current state. Creates a new
+ * counter if the cached counter cannot continue.
+ */
+export function counterAt(simulation: Simulation, keySubset?: KeySubset): OutcomeCounter {
   const { requests } = simulation;
   const { world } = requests.measurer;
-  if (!counters.get(world)?.advance(simulation, requests, part))
-    counters.set(world, new OutcomeCounter(simulation, part));
+  if (!counters.get(world)?.advance(simulation, requests, keySubset))
+    counters.set(world, new OutcomeCounter(simulation, keySubset));
   return counters.get(world)!;
 }
 
 export const countOutcomes = (simulation: Simulation, scope: OutcomeScope = {}): RunOutcomes =>
   counterAt(simulation, scope.keySubset).read(scope);
 
+/** Returns a request with its outcome and, if that is an anomaly, the evidence. */
 export const judgedRequestOf = (
   simulation: Simulation,
   request: OperationRecord,
-  part?: KeySubset,
-) => counterAt(simulation, part).judge.describe(request);
+  keySubset?: KeySubset,
+) => counterAt(simulation, keySubset).judge.describe(request);
 
-/** The request that each client completed last, with its outcome. The result is indexed by client. */
-export function lastRequestsOf(simulation: Simulation, part?: KeySubset): (LastRequest | null)[] {
-  const { lastRequests, judge, includesRequest } = counterAt(simulation, part);
+/**
+ * Returns the request that each client completed last, with its outcome. The result is indexed by
+ * client.
+ */
+export function lastRequestsOf(simulation: Simulation, keySubset?: KeySubset): (LastRequest | null)[] {
+  const { lastRequests, judge, includesRequest } = counterAt(simulation, keySubset);
   return lastRequests.read(judge, includesRequest);
 }
 
-/** The balance that the run's confirmed payments and deposits leave. Null if anything else has changed the account. */
+/**
+ * Returns the range in which an account's balance should be, given its initial value and the run's
+ * payments and deposits. Returns null if anything else has changed the account.
+ */
 export function expectedBalance(
   simulation: Simulation,
   { service, key }: ScenarioFocus,
-  part?: KeySubset,
+  keySubset?: KeySubset,
 ): AmountRange | null {
-  const { balances, judge } = counterAt(simulation, part);
-  // A flow's calls change accounts too, and are not among the clients' requests.
+  const { balances, judge } = counterAt(simulation, keySubset);
+  // A run with flows (operations that call other services) has no expected balance, because those
+  // calls also change accounts but are not among the clients' requests.
   const change = simulation.flows ? null : balances.changeOf(judge.source, service, key);
   const start = simulation.initialContent(service, key).data ?? 0;
   return change && { least: start + change.least, most: start + change.most };
@@ -214,11 +272,14 @@ export function expectedBalance(
 export interface ReportedOutcomes {
   readonly wholeRun: Outcomes<Side>;
   readonly latestFault: Outcomes<Side> | null;
-  /** Of the window that the scenario names, once it has begun. */
+  /**
+   * The outcomes in the window that the scenario names. It is null if there is no such window, or
+   * it has not begun.
+   */
   readonly namedWindow: Outcomes<Side> | null;
 }
 
-/** The outcomes of all services, in each window that a report lists. */
+/** Returns the outcomes of all services together, for each of the windows that a report lists. */
 export function reportedOutcomes(simulation: Simulation): ReportedOutcomes {
   const { outcomes, wholeRun } = countOutcomes(simulation);
   const namedWindow = simulation.scenario.shown?.window;

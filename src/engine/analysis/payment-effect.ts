@@ -1,4 +1,7 @@
-/** What became of a payment whose client got no answer. Only the simulator can know. */
+/**
+ * Finds out whether a payment took effect although its client got no answer. The client cannot know
+ * this, but the simulator can, because it sees the state of the replicas.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
@@ -7,33 +10,49 @@ import { PaymentWatch } from '../simulation/payment-watch.ts';
 import type { WatchedPayment } from '../simulation/payment-watch.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
-/** Each `host` and `hosts` names the replicas that the reason is about. */
+/**
+ * Whether an unanswered payment took effect (`result`), and the reason (`why`). `host` and `hosts`
+ * are the replicas to which the reason refers.
+ */
 export type PaymentEffect =
-  /** `host` committed it in the term in which it took it. */
+  /** The leader `host` committed the payment in the same term in which it accepted the payment. */
   | { readonly result: 'paid'; readonly why: 'committed'; readonly host: string }
-  /** `host` had the entry of an earlier term, was elected, and committed it. */
+  /**
+   * `host` held the payment's log entry from an earlier term, was elected leader, and committed the
+   * entry.
+   */
   | { readonly result: 'paid'; readonly why: 'inherited'; readonly host: string }
-  /** Without a log: every running replica has it. */
+  /** In a protocol without a log, the payment has reached every running replica. */
   | { readonly result: 'paid'; readonly why: 'spread' }
-  /** It was committed, and the balance was too low. */
+  /**
+   * The payment's log entry was committed, but the payment was declined because the balance was too
+   * low.
+   */
   | { readonly result: 'dropped'; readonly why: 'declined' }
   | { readonly result: 'dropped'; readonly why: 'never-stored' }
-  /** `hosts` had the entry, and `host` was elected without it. */
+  /** `hosts` held the payment's log entry, but `host` was elected leader without that entry. */
   | {
       readonly result: 'dropped';
       readonly why: 'outvoted';
       readonly host: string;
       readonly hosts: readonly string[];
     }
-  /** Without a log: `hosts` had it, and a newer write that had not seen it took its place. */
+  /**
+   * In a protocol without a log, `hosts` held the payment until a newer write that had not seen it
+   * overwrote it.
+   */
   | { readonly result: 'dropped'; readonly why: 'overwritten'; readonly hosts: readonly string[] }
-  /** `hosts` have it, and it may yet count or not. */
+  /** `hosts` hold the payment, and it is not yet decided whether it will take effect. */
   | { readonly result: 'open'; readonly why: 'held'; readonly hosts: readonly string[] };
 
 const hostOf = ({ scenario, replicas }: Simulation, slot: number): string =>
   scenario.hosts[replicas[slot]!.host]!.id;
 
-/** Null where the run keeps no record that could tell: after a mode switch, a forced failover, or a bug in Raft. */
+/**
+ * Returns what happened to an unanswered payment. Returns null if that cannot be determined, for
+ * example while the payment is still in flight, after a mode switch or a forced failover, or if a
+ * bug is injected into Raft.
+ */
 export function effectOf(simulation: Simulation, payment: OperationRecord): PaymentEffect | null {
   const service = Object.keys(simulation.scenario.services).indexOf(payment.service);
   const replicas = simulation.replicas.filter((replica) => replica.service === service);
@@ -86,7 +105,8 @@ function effectInVersions(
   const holding = replicas.filter(({ id }) => versions.is('has', position, id));
   if (holding.length === 0)
     return { result: 'dropped', why: 'overwritten', hosts: holdersOf(simulation, payment) };
-  // A replica that is down cannot undo it if all that it has is older.
+  // A replica that is down cannot undo the payment when it returns, provided that it holds only an
+  // older version.
   const isBehind = ({ slot, up }: ReplicaView): boolean => {
     const latest = writes.ofReplica(slot).latest.get(payment.key) ?? INITIAL;
     const at = versions.positionOf(latest);

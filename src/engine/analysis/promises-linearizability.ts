@@ -3,7 +3,10 @@ import type { Key } from '../model.ts';
 import { modePreset, protocolSettingsOf, resolveServiceInMode } from '../scenario/presets.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
-/** True if the settings in force make every history of the key linearizable, and not only this one so far. */
+/**
+ * Returns true if the current settings guarantee linearizability for the key in every possible
+ * history, and not only in the history so far.
+ */
 export function promisesLinearizability(
   simulation: Simulation,
   service: string,
@@ -22,14 +25,16 @@ export function promisesLinearizability(
       own.slots.some((slot) => Math.abs(slots[slot]!.drift) > own.driftBound);
     return settings.raft?.reads !== 'local' && !isForked && !outrunsLease;
   }
-  // A chain that one replica can extend alone may fork.
+  // A blockchain can fork if a single replica can add blocks on its own.
   if (agreesBy === 'blocks')
     return !simulation.abilities(service, key, settings.hosts.slice(0, 1))?.[0]?.write;
   const { rawTimestamps, timestampSource, commitLog } = settings.dynamo ?? {};
-  // A lone replica orders every request, unless its clock can run backwards or a crash can lose a write.
+  // A single replica puts all requests in one order, unless timestamps can go backwards or a crash
+  // can lose a write.
   if (settings.hosts.length === 1)
     return !rawTimestamps && timestampSource !== 'client' && commitLog !== 'periodic';
-  // Overlapping quorums are not enough: it takes Paxos, for reads too.
+  // Overlapping quorums do not guarantee linearizability. Both reads and writes must use Paxos (the
+  // SERIAL level).
   const { read, write } = resolveServiceInMode(service, settings, mode);
   return read === 'SERIAL' && write === 'SERIAL';
 }

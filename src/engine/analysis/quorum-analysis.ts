@@ -1,4 +1,7 @@
-/** Statically analyses a Dynamo service: quorum sizes, overlap, and who can read and write in each preset partition. */
+/**
+ * Analyses a Dynamo service from its settings alone, without running it: the sizes of its quorums,
+ * their overlap, and which hosts can read and write in each of the scenario's preset partitions.
+ */
 import type { Key } from '../model.ts';
 import { dynamoProtocol } from '../protocol/dynamo/dynamo.ts';
 import { requirement } from '../protocol/dynamo/levels.ts';
@@ -19,12 +22,16 @@ import { resolveService } from '../scenario/presets.ts';
 import { sidesOf } from '../scenario/sides.ts';
 import type { ConsistencyLevelName, Scenario } from '../scenario/types.ts';
 
+/** The number of replicas that a consistency level requires (`need`), and where they must be. */
 interface LevelRequirement {
   readonly need: number;
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** A replica's membership in a sample read quorum and write quorum. The two overlap as little as possible. */
+/**
+ * Whether a replica belongs to an example write quorum and to an example read quorum. The two
+ * quorums are chosen to overlap as little as possible.
+ */
 export interface QuorumReplica {
   readonly host: string;
   readonly region: string;
@@ -38,20 +45,26 @@ export interface HostGroupAbility {
   readonly powers: ReadWriteAbility;
 }
 
+/** The operations that the hosts on one side of a partition can serve. */
 export interface SideAbility {
   readonly name: string;
-  /**
-   * `replicaCount` counts the key's replicas on this side of the partition. `standIns` counts the side's other hosts, which a
-   * sloppy quorum can use in place of unreachable replicas.
-   */
+  /** The number of the key's replicas on this side of the partition. */
   readonly replicaCount: number;
+  /**
+   * The number of other hosts on this side that a sloppy quorum can use in place of unreachable
+   * replicas.
+   */
   readonly standIns: number;
   readonly parts: readonly HostGroupAbility[];
 }
 
+/** The operations that each side can serve when one of the scenario's preset cuts is made. */
 export interface CutAbility {
   readonly id: string;
-  /** The partition's sides, smallest first. Just one if the cut leaves all hosts connected. */
+  /**
+   * The sides of the partition, starting with the side that has the fewest replicas. There is only
+   * one side if the cut leaves all hosts connected.
+   */
   readonly sides: readonly SideAbility[];
 }
 
@@ -69,7 +82,10 @@ export interface QuorumAnalysis {
   readonly replicas: readonly QuorumReplica[];
   readonly write: LevelRequirement;
   readonly read: LevelRequirement;
-  /** The fewest replicas that any write quorum and read quorum share. Not guaranteed with a sloppy quorum. */
+  /**
+   * The minimum number of replicas that a write quorum and a read quorum have in common. A sloppy
+   * quorum does not guarantee this overlap.
+   */
   readonly shared: number;
   /**
    * The fewest replicas that a write quorum and a read quorum share when both requests start in the same region. At
@@ -87,11 +103,11 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
     protocolSetup(service, scenario, { protocol: dynamoProtocol.name }),
   );
   const preferenceList = walkUnder(config, key);
-  const { write, read, shared, sharedAtHome } = leastSharing(config, preferenceList);
-  const of = { config, preferenceList, hosts: service.hosts };
+  const { write, read, shared, sharedAtHome } = leastOverlappingQuorums(config, preferenceList);
+  const placement = { config, preferenceList, hosts: service.hosts };
   return {
     replicationFactor: replicationFactorOf(config),
-    replicas: quorumReplicasOf(of, write, read),
+    replicas: quorumReplicasOf(placement, write, read),
     write: levelRequirementOf(config.write, write),
     read: levelRequirementOf(config.read, read),
     shared,
@@ -100,7 +116,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
     cuts: scenario.cuts.map((cut) => ({
       id: cut.id,
       sides: sidesOf(scenario, cut.fibres)
-        .map((side) => sideAbility(of, side.name, side.hosts))
+        .map((side) => sideAbility(placement, side.name, side.hosts))
         .filter(({ parts }) => parts.length > 0)
         .sort((a, b) => a.replicaCount - b.replicaCount),
     })),
@@ -125,7 +141,7 @@ function replicationFactorOf(config: DynamoConfig): ReplicationFactor {
 }
 
 /** Finds the write quorum and read quorum that overlap least, trying each region for the writer and for the reader. */
-function leastSharing(config: DynamoConfig, { owners }: PreferenceList) {
+function leastOverlappingQuorums(config: DynamoConfig, { owners }: PreferenceList) {
   const region = regionOf(config);
   const regions = [...new Set(config.members.map(region))];
   const asked = (level: ConsistencyLevelName | number): Requirement[] =>
@@ -139,7 +155,7 @@ function leastSharing(config: DynamoConfig, { owners }: PreferenceList) {
   });
   const least = writes
     .flatMap((write) => reads.map((read) => sharing(write, read)))
-    .reduce((fewest, each) => (each.shared < fewest.shared ? each : fewest));
+    .reduce((fewest, candidate) => (candidate.shared < fewest.shared ? candidate : fewest));
   const atHome = writes.map((write, local) => sharing(write, reads[local]!).shared);
   return { ...least, sharedAtHome: Math.min(...atHome) };
 }
@@ -160,7 +176,8 @@ function quorumReplicasOf(
   read: Requirement,
 ) {
   const region = regionOf(config);
-  // Sort by host order, which users see, rather than ring order.
+  // Sort the owners in the order of the hosts, which is the order that users see, instead of their
+  // order on the hash ring.
   const owners = [...preferenceList.owners].sort((a, b) => a - b);
   const covers = leastOverlap(write, read, owners, region);
   return owners.map((owner) => ({

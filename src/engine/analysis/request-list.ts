@@ -9,12 +9,18 @@ import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 export interface RequestQuery extends RequestFilter {
-  /** Lists these operations, whatever the filter says. */
+  /** The ids of the operations to list. If this is set, the filter is ignored. */
   readonly ids?: readonly OperationId[];
-  /** The position of the first request to describe. By default, and at most, that of the last `limit`. */
+  /**
+   * The index of the first request to describe. If it is omitted or too large, the last `limit`
+   * requests are described.
+   */
   readonly from?: number;
   readonly limit?: number;
-  /** Also lists the requests that still wait, which no figure but `waiting` counts. */
+  /**
+   * If true, the list also includes the requests that are still waiting for an answer. Normally
+   * only the `waiting` count includes them.
+   */
   readonly withWaiting?: boolean;
 }
 
@@ -22,27 +28,42 @@ export interface ListedRequest extends JudgedRequest {
   readonly service: string;
   /** The id of the client's side in the window's latest partition. */
   readonly sideId: number | undefined;
-  /** Of a stale read: how many writes it missed (`k`), and for how long it had been out of date (`t`). */
+  /**
+   * For a stale read, the number of writes that it missed (`k`) and how long its value had been out
+   * of date (`t`).
+   */
   readonly staleness: { readonly k: number; readonly t: Micros } | undefined;
 }
 
 export interface RequestList {
   readonly window: OutcomeWindow;
   readonly total: number;
-  /** The position of the first of `requests`, which are in the order in which they were due. */
+  /**
+   * The index of the first item of `requests` in the full list. The list is sorted by the time at
+   * which each request was due.
+   */
   readonly offset: number;
   readonly requests: readonly ListedRequest[];
-  /** The position of the user's own latest request, or -1. */
+  /**
+   * The index in the full list of the latest request that the user sent by hand, or -1 if there is
+   * none.
+   */
   readonly latestManualIndex: number;
 }
 
-/** The latest selection of each run, so that scrolling and playing do not read the whole history again. */
+/**
+ * Caches the result of the latest query for each run, so that scrolling and playback do not read
+ * the whole history again.
+ */
 const selections = new WeakMap<
   OutcomeCounter,
   { name: string; selection: RequestSelection; waiting: RequestSelection }
 >();
 
-/** Lists a stretch of the requests behind one figure of `countOutcomes`. */
+/**
+ * Returns one page of the requests that make up one of the counts of `countOutcomes`, such as the
+ * stale reads.
+ */
 export function listRequests(
   simulation: Simulation,
   query: RequestQuery,
@@ -54,12 +75,12 @@ export function listRequests(
   const { history, measurer } = judge.source;
   const window = wholeRun ? WHOLE_RUN : counter.window(scope);
   const partition = faults.latestPartition(window, simulation.now);
-  const sideOf = (one: AnyRequest) => partition?.sideOf(one.place);
-  const matches = (one: AnyRequest): boolean =>
-    includesRequest(one) &&
-    (place === undefined || one.place === place) &&
-    (client === undefined || one.client === client) &&
-    (side === undefined || sideOf(one) === side);
+  const sideOf = (request: AnyRequest) => partition?.sideOf(request.place);
+  const matches = (request: AnyRequest): boolean =>
+    includesRequest(request) &&
+    (place === undefined || request.place === place) &&
+    (client === undefined || request.client === client) &&
+    (side === undefined || sideOf(request) === side);
   const name = JSON.stringify([figure, side, place, client, window, partition?.sides]);
   if (selections.get(counter)?.name !== name)
     selections.set(counter, {
@@ -78,14 +99,14 @@ export function listRequests(
     window,
     total: found.length,
     offset: first,
-    requests: found.slice(first, first + limit).map((one) => ({
-      ...judge.describe(one, isSent(one) ? one.outcome === null : waiting.has(one)),
-      service: one.service,
-      sideId: sideOf(one),
-      staleness: isSent(one) ? measurer.staleness(one.id) : undefined,
+    requests: found.slice(first, first + limit).map((request) => ({
+      ...judge.describe(request, isSent(request) ? request.outcome === null : waiting.has(request)),
+      service: request.service,
+      sideId: sideOf(request),
+      staleness: isSent(request) ? measurer.staleness(request.id) : undefined,
     })),
     latestManualIndex: history.hasManualOperations
-      ? found.findLastIndex((one) => isSent(one) && one.byHand)
+      ? found.findLastIndex((request) => isSent(request) && request.byHand)
       : -1,
   };
 }

@@ -1,3 +1,8 @@
+/**
+ * Runs the consistency checkers on a simulation, and supplies the facts that its history does not
+ * contain, such as the data types of the keys and whether the replicas have converged.
+ */
+
 import { judgeDomain } from '../checker/domain/judge.ts';
 import type { DomainJudged, Scope } from '../checker/domain/judge.ts';
 import { modelReportOf } from '../checker/model-report.ts';
@@ -29,12 +34,16 @@ export function modelReportOfRun(
   return modelReportOf(simulation.history, { convergence, valueRules, ...options });
 }
 
+/**
+ * Checks a run against the application's invariants: no double booking, no overselling and no
+ * negative balance.
+ */
 export function domainOfRun({
   history,
   scenario,
 }: Pick<Simulation, 'history' | 'scenario'>): DomainJudged {
   const { services } = scenario;
-  const where = (holds: typeof isRegisterAt): Scope => {
+  const keysWhere = (holds: typeof isRegisterAt): Scope => {
     const known = new ByKey<boolean>();
     return ({ service, op: { key } }) => {
       const found = known.get(service, key) ?? holds(services[service] ?? {}, key);
@@ -43,10 +52,11 @@ export function domainOfRun({
     };
   };
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
-    // A double booking is two changes based on the same version. CRDTs allow that, so check only registers.
-    doubleBooking: where(isRegisterAt),
+    // A double booking is two changes that are based on the same version. CRDTs allow that, so
+    // check only registers.
+    doubleBooking: keysWhere(isRegisterAt),
     // Check only registers and CRDTs for overselling. Other data types, such as orders, have no quantity to oversell.
-    overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
+    overselling: keysWhere((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
   });
 }
 
@@ -54,7 +64,9 @@ export interface RunSnapshot {
   readonly now: Micros;
   readonly scenario: Scenario;
   mode(service: string): Mode;
-  /** For each link, how far along it the cut is. Negative if the link is intact. */
+  /**
+   * For each link, the position of the cut along the link. It is negative if the link is intact.
+   */
   readonly cuts: readonly number[];
   readonly faults: Pick<Faults, 'blocked' | 'held' | 'fibres' | 'hosts'>;
   readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
@@ -72,11 +84,15 @@ function isFaultFree({ cuts, faults, replicas }: Outages): boolean {
   );
 }
 
-const isQuick = ({ faults: { fibres, hosts } }: RunSnapshot): boolean =>
+/** Returns true if no link is degraded and no disk is slowed down. */
+const isUndegraded = ({ faults: { fibres, hosts } }: RunSnapshot): boolean =>
   Object.keys(fibres).length === 0 &&
   Object.values(hosts).every(({ diskExtra }) => diskExtra === 0);
 
-/** Reports whether the replicas should have converged by now, whether they have, and which writes were lost. */
+/**
+ * Reports whether the replicas should have converged by now, whether they have, and which writes
+ * were lost for a reason other than last-write-wins.
+ */
 export function convergenceStatusOf(
   snapshot: RunSnapshot,
   {
@@ -94,7 +110,7 @@ export function convergenceStatusOf(
     // no fault active, and once they have had enough time to catch up.
     due:
       isFaultFree(snapshot) &&
-      isQuick(snapshot) &&
+      isUndegraded(snapshot) &&
       now >= end &&
       stuckSince !== null &&
       hadTime(stuckSince),

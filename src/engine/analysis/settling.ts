@@ -1,4 +1,7 @@
-/** How long replicas get to converge on a healthy network before eventual consistency counts as violated. */
+/**
+ * Computes how long replicas may take to converge on a healthy network before eventual consistency
+ * counts as violated.
+ */
 import { SECOND } from '../model.ts';
 import { sampleDelay } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
@@ -8,11 +11,17 @@ import { protocolNamed } from '../simulation/plain-parts.ts';
 import { resolveServiceInMode } from '../scenario/presets.ts';
 import type { Mode, Scenario } from '../scenario/types.ts';
 
-/** Assume that an election or repair takes this many disk syncs, each as slow as the `SLOW` quantile. */
-const SYNCS = 4;
-const SLOW = 0.999;
+/**
+ * An election or a repair is assumed to take this many disk syncs, each as slow as the
+ * `SLOW_SYNC_QUANTILE` of the disk's latency.
+ */
+const SYNCS_TO_SETTLE = 4;
+const SLOW_SYNC_QUANTILE = 0.999;
 
-/** The longest time that any service may need to converge; Infinity if one relies only on read repair. */
+/**
+ * Returns the longest time that any service may need to converge. The result is Infinity if a
+ * service relies only on read repair.
+ */
 export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mode): Micros {
   const rounds = Object.entries(scenario.services).map(([id, settings]) => {
     const service = resolveServiceInMode(id, settings, modeOf(id));
@@ -22,7 +31,7 @@ export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mo
   });
   // Timers take longest on the host with the slowest clock.
   const slowest = Math.min(0, ...scenario.hosts.map(({ clockDrift = 0 }) => clockDrift));
-  const disks = scenario.hosts.map(({ disk }) => (disk ? sampleDelay(disk, SLOW) : 0));
+  const disks = scenario.hosts.map(({ disk }) => (disk ? sampleDelay(disk, SLOW_SYNC_QUANTILE) : 0));
   const waits = (Math.max(...rounds) * SECOND) / (SECOND + slowest);
-  return scenario.detectionDelay + SYNCS * Math.max(0, ...disks) + waits;
+  return scenario.detectionDelay + SYNCS_TO_SETTLE * Math.max(0, ...disks) + waits;
 }

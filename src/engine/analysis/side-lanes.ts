@@ -1,19 +1,28 @@
-/** Groups the clients by the side of a partition that they are on. */
+/**
+ * Assigns the clients to the lanes (rows) of the time line, according to their side of a partition.
+ */
 import { EVERYONE } from '../measure/outcomes/types.ts';
 import type { Side } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Partition } from './fault-timeline.ts';
 import type { OutcomeCounter } from './outcomes.ts';
 
-/** One side of a partition. Sides beyond the second share the third lane. Without a partition, `sides` is empty. */
+/**
+ * A lane of the time line, which shows the requests from one side of a partition. If there are more
+ * than three sides, the third lane shows all sides after the second. Without a partition there is a
+ * single lane, and `sides` is empty.
+ */
 export interface SideLane {
   readonly id: number;
   readonly sides: readonly Side[];
 }
 
-const MOST_LANES = 3;
+const MAX_LANES = 3;
 
-/** A side without clients has no lane. The largest comes first. */
+/**
+ * Returns the lanes for a partition, and the id of the lane of each site. The side with the most
+ * hosts comes first. A side without clients gets no lane.
+ */
 export function lanesOf(
   { scenario }: Simulation,
   counter: OutcomeCounter,
@@ -28,10 +37,10 @@ export function lanesOf(
     .filter(({ id }) => id in asked || homes.includes(id))
     .toReversed()
     .sort((a, b) => b.hosts.length - a.hosts.length);
-  const own = sides.slice(0, MOST_LANES);
+  const own = sides.slice(0, MAX_LANES);
   const lanes: SideLane[] = own.map(({ id }, at) => ({
     id,
-    sides: sides.slice(at, at < MOST_LANES - 1 ? at + 1 : undefined),
+    sides: sides.slice(at, at < MAX_LANES - 1 ? at + 1 : undefined),
   }));
   const laneByPlace = scenario.sites.map((_, place) => {
     const side = partition?.sideOf(place);

@@ -5,7 +5,10 @@ import { playedInterventions } from '../scenario/layout/absent.ts';
 
 export type Skipped = Extract<Intervention, { kind: 'invoke' }>;
 
-/** The scripted and user requests skipped because their client was still awaiting a reply, in time order. */
+/**
+ * Returns, in time order, the requests of the script or the user that were skipped because their
+ * client was still waiting for a reply.
+ */
 export function skippedIn({
   scenario,
   played,

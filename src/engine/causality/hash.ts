@@ -1,8 +1,11 @@
-/** Non-cryptographic 32-bit hashes for ring placement and Merkle leaves. Integer-only, so that all JS engines agree. */
+/**
+ * Non-cryptographic 32-bit hash functions, which place keys on the hash ring and in Merkle trees.
+ * They use only integer arithmetic, so all JavaScript engines give the same results.
+ */
 
 const TWO_32 = 2 ** 32;
 
-/** MurmurHash3's 32-bit finalizer. The result is unsigned. */
+/** Scrambles the bits of a 32-bit word with MurmurHash3's finalizer. The result is unsigned. */
 export function mix32(word: number): number {
   let hash = word >>> 0;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
@@ -10,7 +13,10 @@ export function mix32(word: number): number {
   return (hash ^ (hash >>> 16)) >>> 0;
 }
 
-/** FNV-1a over UTF-16 code units, followed by `mix32`. The result is an unsigned 32-bit integer. */
+/**
+ * Hashes a string with FNV-1a over its UTF-16 code units, followed by `mix32`. The result is an
+ * unsigned 32-bit integer.
+ */
 export function hashText32(text: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < text.length; at += 1) {
@@ -19,7 +25,10 @@ export function hashText32(text: string): number {
   return mix32(hash);
 }
 
-/** An order-dependent, unsigned 32-bit hash of safe integers, using both the low and high bits of each. */
+/**
+ * Hashes a list of safe integers to an unsigned 32-bit integer. The result depends on their order,
+ * and on both the low and the high bits of each integer.
+ */
 export function hashIntegers(integers: readonly number[]): number {
   let hash = 0x9e3779b9;
   for (const integer of integers) {

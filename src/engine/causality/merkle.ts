@@ -1,7 +1,7 @@
 /**
- * Merkle trees (Dynamo §4.7): two replicas find their differing keys by comparing hashes from the root down, so
- * replicas in sync exchange one hash. Simplified to a fixed 64 leaves, and built on demand instead of
- * incrementally.
+ * Merkle trees (Dynamo §4.7). Two replicas find the keys on which they differ by comparing hashes
+ * from the root down, so replicas that are in sync exchange only one hash. As a simplification, a
+ * tree always has 64 leaves, and is built on demand instead of being updated incrementally.
  */
 import { hashIntegers, hashText32, mix32 } from './hash.ts';
 import type { Stamp } from './stamp.ts';
@@ -30,7 +30,7 @@ export function leafOf(key: string): number {
 
 /** Builds the tree. The order of `entries` does not matter, because a leaf sums its entries' hashes. */
 export function merkleTree(entries: Iterable<MerkleEntry>): MerkleTree {
-  // Plain arrays, because allocating a typed one costs more than filling it.
+  // Use a plain array, because allocating a typed array takes longer than filling it.
   const leaves = new Array<number>(LEAVES).fill(0);
   for (const { key, id, stamp } of entries) {
     const hash = hashText32(key);
@@ -60,7 +60,10 @@ export function rootOf(tree: MerkleTree): readonly MerkleNode[] {
   return [{ index: 0, hash: tree[0]![0]! }];
 }
 
-/** Indices at `depth` where `tree` differs from the `nodes` that another replica sent. */
+/**
+ * Compares the `nodes` that another replica sent with the nodes of `tree` at `depth`, and returns
+ * the indices at which the hashes differ.
+ */
 export function differingNodes(
   tree: MerkleTree,
   depth: number,

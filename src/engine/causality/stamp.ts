@@ -1,15 +1,22 @@
 /**
- * Last-writer-wins timestamps: the greater (clock reading, replica id) wins, so all replicas break ties the same way.
+ * Timestamps for last-writer-wins. A stamp is a pair of a clock reading and a replica id, and the
+ * greater pair wins, so all replicas break ties in the same way.
  */
 import type { HeldVersion, Key } from '../model.ts';
 
-/** [clock reading in microseconds, id of the replica that made the stamp]. */
+/**
+ * A last-writer-wins timestamp: the clock reading in microseconds, and the id of the replica that
+ * made the stamp.
+ */
 export type Stamp = readonly [time: number, replica: number];
 
 /** The stamp of initial values, lower than any stamp that a clock produces. */
 export const FIRST_STAMP: Stamp = [0, -1];
 
-/** A total order on last-write-wins stamps: negative if `a` loses to `b`, 0 if they are equal, positive if `a` wins. */
+/**
+ * Compares two stamps. The result is negative if `a` loses to `b`, 0 if they are equal, and
+ * positive if `a` wins.
+ */
 export function compareStamps(a: Stamp, b: Stamp): number {
   return a[0] - b[0] || a[1] - b[1];
 }

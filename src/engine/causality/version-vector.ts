@@ -9,7 +9,7 @@ export type Causality = 'equal' | 'before' | 'after' | 'concurrent';
 
 export const NO_HISTORY: VersionVector = [];
 
-/** The least vector that dominates both (element-wise maximum). */
+/** Returns the element-wise maximum, which is the least vector that dominates both `a` and `b`. */
 export function joinVectors(a: VersionVector, b: VersionVector): VersionVector {
   if (dominates(a, b)) return a;
   if (dominates(b, a)) return b;
@@ -17,7 +17,10 @@ export function joinVectors(a: VersionVector, b: VersionVector): VersionVector {
   return longer.map((counter, replica) => Math.max(counter, shorter[replica] ?? 0));
 }
 
-/** True if `a` is at least `b` in every entry, that is, `a` equals or descends from `b`. */
+/**
+ * Returns true if `a` is at least `b` in every entry, which means that `a` equals `b` or descends
+ * from it.
+ */
 export function dominates(a: VersionVector, b: VersionVector): boolean {
   for (let replica = 0; replica < b.length; replica += 1) {
     if (b[replica]! > (a[replica] ?? 0)) return false;
@@ -25,7 +28,10 @@ export function dominates(a: VersionVector, b: VersionVector): boolean {
   return true;
 }
 
-/** Causal order of `a` relative to `b`: 'after' means `a` descends from `b`. */
+/**
+ * Returns the causal order of `a` relative to `b`. For example, 'after' means that `a` descends
+ * from `b`.
+ */
 export function compare(a: VersionVector, b: VersionVector): Causality {
   const knowsB = dominates(a, b);
   const knownToB = dominates(b, a);

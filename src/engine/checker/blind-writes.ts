@@ -1,6 +1,12 @@
 /**
- * Names a violation that the dependency graph misses because the history does not reveal the order of blind writes.
- * Every such order then has a cycle. The name comes from the one that satisfies the strongest level in `ISOLATION`.
+ * Finds the name of an isolation anomaly that the dependency graph misses. The graph needs the
+ * order of the writes to each key, and a history does not reveal that order for blind writes
+ * (writes that do not read the key first). A search can still prove that every possible order has a
+ * dependency cycle.
+ *
+ * This module shrinks such a history to a few transactions that still violate the isolation level.
+ * It then picks the order of writes that satisfies the strongest weaker level in `ISOLATION`,
+ * builds the dependency graph for that order, and names the anomaly after a cycle in that graph.
  */
 import { firstUnder } from '../history/recorded.ts';
 import { readsApartFromWrites, unitsOf } from './search/reads-from.ts';
@@ -16,7 +22,10 @@ import type { MicroOperation, RecordedTransaction } from './steps.ts';
 
 type Transactions = readonly RecordedTransaction[];
 
-/** The writer of each read, by its step; null for the initial value. A read with several or none is absent. */
+/**
+ * Maps each read (a micro-operation) to the transaction that wrote the value read, or to null for
+ * the initial value. A read that has no possible writer, or several, is not in the map.
+ */
 type Sources = ReadonlyMap<MicroOperation, RecordedTransaction | null>;
 
 function sourcesOf(transactions: Transactions, init: unknown): Sources {
@@ -43,25 +52,31 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
   return sources;
 }
 
-/** Drops the reads whose writer is unknown or not in `part`. That can hide a violation, but not create one. */
+/**
+ * Converts the transactions in `part` to the input of the search for a serial order. Reads whose
+ * writer is unknown or not in `part` are dropped, which can hide a violation but cannot create one.
+ */
 function unitsWithin(part: Transactions, sources: Sources, init: unknown): readonly SerialUnit[] {
   const members = new Set<unknown>([...part, null]);
   const isKnown = (step: MicroOperation) => step.f === 'w' || members.has(sources.get(step));
   const units = unitsOf(
-    part.map((one) => ({ ...one, microOperations: one.microOperations.filter(isKnown) })),
+    part.map((transaction) => ({ ...transaction, microOperations: transaction.microOperations.filter(isKnown) })),
     init,
   );
   return typeof units === 'string' ? [] : units;
 }
 
-/** A search for an order that satisfies `level`. Changes `units`. */
+/** Creates a search for an order that satisfies `level`. This may modify `units`. */
 function searchAt(level: Isolation, units: readonly SerialUnit[]): SerialOrder {
   if (level === 'snapshot-isolation') return new SerialOrder(readsApartFromWrites(units), false);
   if (level === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
   return new SerialOrder(units, level === 'strict-serializable');
 }
 
-/** An order in which each write precedes its readers, which is all that read committed asks. */
+/**
+ * Returns an order in which each writer comes before its readers, which is all that read committed
+ * requires.
+ */
 function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
   const seen = new Set<SerialUnit>();
   const order = new Set<SerialUnit>();
@@ -74,7 +89,10 @@ function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
   return [...order];
 }
 
-/** Adds Adya's dependencies, given that `units` are in the order of their writes. */
+/**
+ * Adds Adya's dependencies (ww, wr and rw) to the graph. `units` must be in the order in which
+ * their writes took effect.
+ */
 function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): void {
   const places = new Map<SerialUnit | null, number>(units.map((unit, at) => [unit, at]));
   const latest = new Map<string, number>();
@@ -97,8 +115,12 @@ function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): 
   }
 }
 
-/** Removes ever smaller runs of transactions while the rest still `fails`, within a budget linear in their number. */
-function shrunk(all: Transactions, fails: (part: Transactions) => boolean): Transactions {
+/**
+ * Shrinks a failing list of transactions by removing ever smaller chunks, as long as `fails` is
+ * still true of the rest. The work is limited by a budget that is linear in the number of
+ * transactions.
+ */
+function shrinkFailing(all: Transactions, fails: (part: Transactions) => boolean): Transactions {
   let part = all;
   let budget = stepsFor(all.length);
   for (let piece = all.length; piece > 1;) {
@@ -114,8 +136,9 @@ function shrunk(all: Transactions, fails: (part: Transactions) => boolean): Tran
 }
 
 /**
- * The anomaly that rules out `level`, with the transactions that prove it. It has no edges, since they differ with the
- * order of the writes. Null if the proof depends on a value that was written twice.
+ * Returns the anomaly that violates `level`, with the transactions that prove it. The anomaly has
+ * no edges, because the edges depend on the order of the writes. Returns null if no proof is found,
+ * as when the proof depends on a value that was written twice.
  */
 export function blindWriteAnomaly(
   all: Transactions,
@@ -127,14 +150,15 @@ export function blindWriteAnomaly(
   const fails = (part: Transactions): boolean =>
     searchAt(level, unitsWithin(part, sources, init)).run(stepsFor(2 * part.length)) === false;
   if (!fails(possible)) return null;
-  const proof = shrunk(possible, fails);
+  const proof = shrinkFailing(possible, fails);
   const units = unitsWithin(proof, sources, init);
   const order =
     ISOLATION.slice(ISOLATION.indexOf(level) + 1, ISOLATION.indexOf('read-committed'))
       .map((lower) => searchAt(lower, units))
       .find((search) => search.run(stepsFor(2 * units.length)))?.orderedInvokeIndexes ??
     readOrder(units).map(({ invokeIndex }) => invokeIndex);
-  // Under snapshot isolation a transaction appears twice. The map keeps its later place, which is its commit.
+  // Under snapshot isolation, a transaction appears twice in the order: for its reads and for its
+  // commit. The map keeps the later position, which is the commit.
   const places = new Map(order.map((call, at) => [call, at]));
   const inOrder = <T extends { readonly invokeIndex: number }>(list: readonly T[]): T[] =>
     list

@@ -1,6 +1,8 @@
 /**
- * Maps each register version to the operations that wrote and read it. Read-modify-writes link the versions into
- * chains.
+ * Stores the versions of one register for the live linearizability checker. Each version maps to
+ * its `Cluster`, a summary of the operations that wrote and read the version. An update
+ * (read-modify-write) links the version that it read to the version that it wrote, so the versions
+ * form chains. A `Block` summarises one such chain.
  */
 import type { VersionId } from '../model.ts';
 import type { EvidenceEdge } from './evidence.ts';
@@ -38,8 +40,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /**
-   * Returns the newest version that was already known to exist before event index `call`. Ignores versions whose write
-   * began before event index `since`.
+   * Returns the newest version that was already known to exist before event index `call`. Ignores
+   * versions whose write began before event index `since`.
    */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;
@@ -55,7 +57,10 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return newest;
   }
 
-  /** The last version of `block` that an operation had returned before event index `horizon`. */
+  /**
+   * Returns the last version in the chain of `block` that some operation had returned before event
+   * index `horizon`.
+   */
   lastCompletedBefore(block: Block, horizon: number): Cluster | undefined {
     let earliest = this.get(block.tail);
     while (earliest && earliest.firstCompletionIndex >= horizon) {

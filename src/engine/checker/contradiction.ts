@@ -1,4 +1,7 @@
-/** Explains a violation as a cycle: an operation must come both before and after another (Elle, VLDB 2020). */
+/**
+ * Explains a violation of linearizability as a cycle of ordering constraints, which shows that one
+ * operation must come both before and after another (Elle, VLDB 2020).
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { RecordedOperation } from '../history/recorded.ts';
 import { INITIAL } from '../model.ts';
@@ -7,21 +10,27 @@ import type { JudgedEdge as Because } from './judgement.ts';
 import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
+/** A cycle of ordering constraints through two operations, A and B. */
 export interface OrderCycle {
-  /** Why operation A must come after operation B: a single edge from B to A. `before` completes the cycle. */
+  /** The reason why operation A must come after operation B, as a single edge from B to A. */
   readonly after: readonly Because[];
-  /** Why operation A must also come before operation B: a path of edges from A to B. */
+  /**
+   * The reason why operation A must also come before operation B, as a path of edges from A to B.
+   */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
   /** The operations in the violation. If there is a cycle (`contradiction`), the first two both lie on it. */
   readonly operations: readonly OperationId[];
-  /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
+  /**
+   * The cycle, whose edges refer to indices into `operations`. It is null if the value read was
+   * never written, or if no cycle was found.
+   */
   readonly contradiction: OrderCycle | null;
 }
 
-const MOST_MEMBERS = 64;
+const MAX_OPERATIONS = 64;
 
 export function explainViolation(
   { kind, operations, blame }: Violation,
@@ -33,7 +42,7 @@ export function explainViolation(
     // No contradiction yet. Retry after adding the writes whose values these operations saw.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
-    const isAll = more.length === members.length || more.length > MOST_MEMBERS;
+    const isAll = more.length === members.length || more.length > MAX_OPERATIONS;
     if (kind === 'thin-air' || isAll) return { operations, contradiction: null };
     members = more;
     found = explainAmong(members, blame);
@@ -41,6 +50,10 @@ export function explainViolation(
   return found;
 }
 
+/**
+ * Looks for a cycle of ordering constraints among the given operations, preferably through the
+ * operation `blame`. Returns null if there is none.
+ */
 export function explainAmong(
   members: readonly OperationRecord[],
   blame: OperationId,
@@ -116,10 +129,10 @@ export function contradictionOf(edges: readonly Because[], wanted: number): Orde
   const found = firstOf(new Set(edges.map(({ from }) => from)), (start) => cycleFrom(edges, start));
   if (!found) return null;
   const cycle = [...found.before, ...found.after];
-  const sawOld = ({ why, reader }: Because): boolean => why === 'overwrite' && reader === undefined;
-  const turned = cycle.map((_, at) => [...cycle.slice(at), ...cycle.slice(0, at)]);
-  const fromStaleRead = turned.filter((path) => sawOld(path[0]!));
-  const path = fromStaleRead.find((one) => !sawOld(one.at(-1)!)) ?? fromStaleRead[0] ?? cycle;
+  const isStaleRead = ({ why, reader }: Because): boolean => why === 'overwrite' && reader === undefined;
+  const rotations = cycle.map((_, at) => [...cycle.slice(at), ...cycle.slice(0, at)]);
+  const fromStaleRead = rotations.filter((path) => isStaleRead(path[0]!));
+  const path = fromStaleRead.find((rotation) => !isStaleRead(rotation.at(-1)!)) ?? fromStaleRead[0] ?? cycle;
   return { after: path.slice(-1), before: path.slice(0, -1) };
 }
 
@@ -131,6 +144,10 @@ function firstOf<T, Found>(items: Iterable<T>, find: (item: T) => Found | null):
   return null;
 }
 
+/**
+ * Returns the shortest cycle through `start`, found by breadth-first search, or null if there is
+ * none.
+ */
 function cycleFrom(edges: readonly Because[], start: number): OrderCycle | null {
   let paths: readonly (readonly Because[])[] = [[]];
   const seen = new Set<number>();

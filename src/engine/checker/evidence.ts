@@ -1,4 +1,8 @@
-/** A violation's proof: a few operations with ordering edges that no total order satisfies. The text is in i18n/. */
+/**
+ * Builds the violations that the live linearizability checker reports. Each violation carries its
+ * proof: a few operations, with ordering constraints (edges) that no total order can satisfy. The
+ * sentences that explain a violation to the user are built in ui/wording/.
+ */
 import type { HistoryEvent } from '../history/history.ts';
 import { INITIAL } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
@@ -44,7 +48,10 @@ export function thinAir(
   return violation(event, 'thin-air', [version], shown);
 }
 
-/** Builds the violation for two updates that both replaced `from`. The `shown` edges prove both took effect. */
+/**
+ * Builds the violation for two updates that both replaced the version `from`. The edges in `shown`
+ * prove that both updates took effect.
+ */
 export function fork(
   event: HistoryEvent,
   from: VersionId,

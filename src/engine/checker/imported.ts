@@ -11,7 +11,10 @@ import { registerEffectOf } from './search/registers.ts';
 
 export interface ImportedRecords {
   readonly records: readonly OperationRecord[];
-  /** How many results could not be tied to one version, such as a read of a value that was written twice. */
+  /**
+   * The number of results that could not be matched to a single version, such as a read of a value
+   * that was written twice.
+   */
   readonly ambiguousReadCount: number;
 }
 
@@ -25,6 +28,10 @@ const REGISTERS: ReadonlySet<RecordedModel> = new Set([
 
 export const isOfRegisters = (model: RecordedModel): boolean => REGISTERS.has(model);
 
+/**
+ * Converts an imported history to operation records. Returns null if the history is not a history
+ * of registers.
+ */
 export function imported({ model, init, events }: RecordedHistory): ImportedRecords | null {
   if (!isOfRegisters(model)) return null;
   const operations = operationsOf(events);

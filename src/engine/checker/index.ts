@@ -1,4 +1,4 @@
-/** This folder's part of ../internal.ts. */
+/** Lists the exports of this folder that ../internal.ts passes on to the rest of the app. */
 export {
   contradictionOf,
   explainAmong,

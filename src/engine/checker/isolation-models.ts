@@ -1,6 +1,9 @@
 import { ISOLATION } from './serial/anomalies.ts';
 
-/** The consistency models that transactions can be judged by, under Elle's names. */
+/**
+ * The consistency models against which transactions can be checked. The names are those that the
+ * Elle checker uses.
+ */
 export const ISOLATION_MODELS = [
   ...ISOLATION,
   'repeatable-read',

@@ -1,7 +1,10 @@
 import type { RecordedModel } from '../history/recorded.ts';
 import type { EdgeWhy, Verdict } from './verdict.ts';
 
-/** `from` must precede `to`. Both are indices into the history's operations. */
+/**
+ * An ordering constraint: the operation `from` must precede the operation `to`. Both are indices
+ * into the history's operations.
+ */
 export interface JudgedEdge {
   readonly from: number;
   readonly to: number;
@@ -23,19 +26,30 @@ export interface Witness {
   readonly operations: readonly number[];
   /** The ordering constraints that form a cycle among the operations. Empty if no cycle was found. */
   readonly edges: readonly JudgedEdge[];
-  /** The operation whose result breaks linearizability. `fine` lists results that would have been valid. */
+  /** The index of the operation whose result breaks linearizability. */
   readonly blame: number;
+  /** The results that would have been valid for the blamed operation. */
   readonly fine: readonly unknown[];
 }
 
+/** The result of checking an imported history. */
 export interface Judgement {
   readonly model: RecordedModel;
-  /** `unknown` means that the search ran out of budget; never treat it as `ok`. */
+  /**
+   * The verdict. `unknown` means that the search ran out of budget, and must never be treated as
+   * `ok`.
+   */
   readonly verdict: Verdict;
   readonly operations: number;
-  /** Index of the first event that breaks linearizability. Null if there is none or the search gave up. */
+  /**
+   * The index of the first event that breaks linearizability. It is null if there is no such event,
+   * or if the search gave up.
+   */
   readonly firstBad: number | null;
-  /** A minimal counterexample. Null if there is no violation, or it was not requested or is too large. */
+  /**
+   * A minimal counterexample. It is null if there is no violation, or if the counterexample was not
+   * requested or is too large.
+   */
   readonly witness: Witness | null;
   /** How much of the search budget was used. */
   readonly steps: number;

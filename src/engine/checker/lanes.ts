@@ -1,65 +1,99 @@
-/** Lays a timed history out as lanes: for each side or node, what became of its reads and of its writes over time. */
+/**
+ * Lays out an imported history with timestamps as horizontal lanes for a chart. Each side of the
+ * partition, or each node, gets one lane for its reads and one for its writes. The time axis is
+ * divided into `LANE_CELLS` cells, and each cell shows the result of the requests that began in it.
+ *
+ * The anomalies in the lanes come from marks.ts, which labels ("marks") operations as stale, dirty
+ * or lost.
+ */
 import type { RecordedOperation } from '../history/recorded.ts';
 import { MARKS } from './marks.ts';
 import type { Mark, Marks } from './marks.ts';
 
-/** What a file says of an event, beyond what the checker needs. */
+/** The details of an event in a history file that the chart needs and the checker does not. */
 export interface EventStamp {
-  /** In the file's own unit. */
+  /** The time of the event, in whatever unit the file uses. */
   readonly time: number | null;
   readonly side: string | null;
   readonly node: string | null;
   readonly hasError: boolean;
 }
 
-/** The time during which a fault was certainly in place. `to` is Infinity if it never ended. */
+/**
+ * The time span during which a fault was certainly active. `to` is Infinity if the fault never
+ * ended.
+ */
 export interface FaultSpan {
   readonly from: number;
   readonly to: number;
 }
 
 export interface HistoryTiming {
-  /** One for each event. Null for an event that the file does not hold, such as an excerpt's first invocations. */
+  /**
+   * The details of each event, by event index. An entry is null if the event is not in the file,
+   * such as an invocation from before the start of an excerpt.
+   */
   readonly stamps: readonly (EventStamp | null)[];
   readonly faults: readonly FaultSpan[];
 }
 
-/** The axis is divided into this many cells, however long the history is. */
+/** The number of cells into which the time axis is divided, however long the history is. */
 export const LANE_CELLS = 300;
 
-/** In rising order of precedence. `wrong` is stale or dirty, and `violation` is one that no mark explains. */
+/**
+ * The states of a cell, from the lowest precedence to the highest. `silent` means unanswered,
+ * `wrong` means a stale or dirty read, and `violation` means a violation that is not a stale read,
+ * a dirty read or a lost write.
+ */
 const LANE_STATES = ['idle', 'silent', 'answered', 'wrong', 'lost', 'violation'] as const;
 export type LaneState = (typeof LANE_STATES)[number];
 
+/**
+ * The reads or the writes of one side or node: the cells to draw, and the counts of requests and
+ * anomalies.
+ */
 export interface Lane extends Readonly<Record<Mark | 'violation', number>> {
-  /** Consecutive cells of one state, from left to right. */
+  /**
+   * The lane's cells from left to right, run-length encoded as pairs of a state and a number of
+   * cells.
+   */
   readonly stretches: readonly (readonly [state: LaneState, cells: number])[];
   readonly asked: number;
   readonly answered: number;
-  /** Of the requests that began while a fault was in place, except those that were answered only after it. */
+  /**
+   * The number of requests that began while a fault was active. Requests that were answered only
+   * after the fault had ended are not counted.
+   */
   readonly askedInFault: number;
   readonly answeredInFault: number;
 }
 
 export interface LanePair {
-  /** The side or node. Null for requests that name none. */
+  /** The name of the side or node. It is null for the requests that have neither. */
   readonly name: string | null;
   readonly reads: Lane;
   readonly writes: Lane;
   /**
-   * The time from the first fault until a write that began after it was confirmed, and 0 if the first such write was.
-   * Absent if none ever was, or if the times have no unit.
+   * The time from the start of the first fault until the first confirmation of a write that began
+   * after that start. It is 0 if the very first of those writes was confirmed. It is absent if none
+   * of them was confirmed, or if the unit of the file's times is unknown.
    */
   readonly outageMs?: number;
 }
 
 export interface Lanes {
   readonly pairs: readonly LanePair[];
-  /** In cells. */
+  /** The time spans of the faults, measured in cells. */
   readonly faults: readonly FaultSpan[];
-  /** The length of the axis. Null if the times are implausible as nanoseconds. */
+  /**
+   * The duration that the time axis covers. It is null if the file's times do not look like
+   * nanoseconds.
+   */
   readonly durationMs: number | null;
-  /** How long the first fault lasted. Null also if there is none, or it never ended. */
+  /**
+   * The duration of the first fault. It is null if there is no fault, if the fault never ended, or
+   * if the unit of the file's times is unknown.
+   */
   readonly faultMs: number | null;
 }
 
@@ -72,13 +106,19 @@ interface Request {
   readonly state: LaneState;
 }
 
-/** More sides or nodes than this are drawn as one pair. */
-const MOST_PAIRS = 12;
+/**
+ * The maximum number of lane pairs. If there are more sides or nodes than this, all requests share
+ * a single pair.
+ */
+const MAX_PAIRS = 12;
 const NANOS_PER_MS = 1e6;
 
 /**
- * Null if a request has no time, or no time passes. `firstBad` is the event at which the history stops being valid.
- * Final reads come after a pause, so they are left out unless they are marked.
+ * Lays out a history as lanes. Returns null if a request has no timestamp, or if the history spans
+ * no time. `firstBad` is the index of the event at which the history stops being valid.
+ *
+ * Final reads, which a test makes at its end, come after a long pause. They are left out unless
+ * they show an anomaly.
  */
 export function lanesOf(
   events: readonly { readonly process: number | string; readonly isFinal?: true }[],
@@ -99,7 +139,7 @@ export function lanesOf(
     if (begun.time === null) return null;
     const from = begun.time;
     const to = Math.max(begun.time, ended?.time ?? begun.time);
-    // A comparison that fails is an answer.
+    // A compare-and-set that fails without an error still counts as answered.
     const isAnswered = type === 'ok' || (type === 'fail' && f === 'cas' && !ended?.hasError);
     const state = index === unexplained ? 'violation' : markedState(marks, index, isAnswered);
     const isFinal =
@@ -114,7 +154,7 @@ export function lanesOf(
     Math.max(0, Math.min(LANE_CELLS, ((time - start) / (end - start)) * LANE_CELLS));
   const hasUnit = areNanoseconds(requests, end - start);
   const [first] = faults;
-  const pairs = [...grouped(requests)].map(([name, own]): LanePair => {
+  const pairs = [...groupBySideOrNode(requests)].map(([name, own]): LanePair => {
     const writes = own.filter(({ operation }) => !isRead(operation));
     const reads = own.filter(({ operation }) => isRead(operation));
     const outage = first && hasUnit ? outageAfter(first.from, writes) : Infinity;
@@ -134,7 +174,10 @@ export function lanesOf(
   };
 }
 
-/** The event that completes each operation, or -1. An operation does not keep it if its outcome is unknown. */
+/**
+ * Returns the index of the completion event of each operation, or -1 if there is none. The
+ * operations' own `end` cannot be used, because it is Infinity if the outcome is unknown.
+ */
 function completionsOf(
   events: readonly { readonly process: number | string }[],
   operations: readonly RecordedOperation[],
@@ -149,7 +192,11 @@ function completionsOf(
   return completions;
 }
 
-/** The operation of the first violation, unless one on its key had been marked by then. */
+/**
+ * Returns the index of the operation at which the history first becomes invalid. Returns null if
+ * there is no violation, or if an anomaly that was marked on the same key by then already explains
+ * it.
+ */
 function unexplainedViolation(
   { operations, marked }: Marks,
   completions: Int32Array,
@@ -181,13 +228,16 @@ function isRead({ f, asked }: RecordedOperation): boolean {
 const median = (values: readonly number[]): number | undefined =>
   Float64Array.from(values).sort()[values.length >> 1];
 
-/** As nanoseconds, a history should last between a second and a month, and a request at least 10 µs. */
+/**
+ * Returns true if the times are plausible as nanoseconds: the history would last between a second
+ * and a month, and the median request at least 10 µs.
+ */
 function areNanoseconds(requests: readonly Request[], span: number): boolean {
   const latency = median(requests.map(({ from, to }) => to - from).filter((took) => took > 0));
   return span >= 1e9 && span <= 2.6e15 && (latency ?? Infinity) >= 1e4;
 }
 
-function grouped(requests: readonly Request[]): Map<string | null, readonly Request[]> {
+function groupBySideOrNode(requests: readonly Request[]): Map<string | null, readonly Request[]> {
   for (const field of ['side', 'node'] as const) {
     const groups = new Map<string | null, Request[]>();
     for (const request of requests) {
@@ -196,13 +246,16 @@ function grouped(requests: readonly Request[]): Map<string | null, readonly Requ
       else groups.set(name, [request]);
     }
     const isNamed = groups.size > 1 || !groups.has(null);
-    if (isNamed && groups.size <= MOST_PAIRS)
+    if (isNamed && groups.size <= MAX_PAIRS)
       return new Map([...groups].sort(([a], [b]) => (sortKey(a) < sortKey(b) ? -1 : 1)));
   }
   return new Map([[null, requests]]);
 }
 
-/** The minority comes first, n2 before n10, and requests without a name last. */
+/**
+ * Returns a key that sorts the minority side first, names with numbers in numeric order (n2 before
+ * n10), and the group without a name last.
+ */
 function sortKey(name: string | null): string {
   if (name === null) return '2';
   return name === 'minority'
@@ -210,16 +263,22 @@ function sortKey(name: string | null): string {
     : `1${name.replace(/\d+/g, (digits) => digits.padStart(20, '0'))}`;
 }
 
-/** Infinity if no write was confirmed. */
+/**
+ * Returns the time from `cut` until the first confirmation of a write that began after `cut`.
+ * Returns 0 if the first of those writes was confirmed, and Infinity if none was.
+ */
 function outageAfter(cut: number, writes: readonly Request[]): number {
   const later = writes.filter(({ from }) => from >= cut);
   if (later[0]?.isAnswered) return 0;
   return (
-    later.reduce((least, one) => (one.isAnswered ? Math.min(least, one.to) : least), Infinity) - cut
+    later.reduce((least, write) => (write.isAnswered ? Math.min(least, write.to) : least), Infinity) - cut
   );
 }
 
-/** Faults that touch one cell are joined, so that their number is bounded. */
+/**
+ * Converts the faults' time spans to cells. Spans that touch or overlap are merged, which limits
+ * the number of spans to draw.
+ */
 function faultCells(faults: readonly FaultSpan[], cellAt: (time: number) => number): FaultSpan[] {
   const spans: { from: number; to: number }[] = [];
   for (const fault of faults) {
@@ -260,8 +319,10 @@ function laneOf(
 }
 
 /**
- * A cell shows the worst mark among the requests that began in it; without a mark, what most of them met. A request
- * also colours the empty cells after it, while it is open or for three of the lane's usual gaps.
+ * Returns the state of each cell of a lane. A cell shows the worst anomaly among the requests that
+ * began in it. Without an anomaly, it shows whether most of those requests were answered. The state
+ * also fills the empty cells that follow, for as long as a request is open, or for three times the
+ * lane's median gap between requests.
  */
 function cellsOf(requests: readonly Request[], cellAt: (time: number) => number): LaneState[] {
   const gaps = requests.slice(1).map(({ from }, at) => cellAt(from) - cellAt(requests[at]!.from));
@@ -269,13 +330,14 @@ function cellsOf(requests: readonly Request[], cellAt: (time: number) => number)
   const begunIn = Array.from({ length: LANE_CELLS }, (): Request[] => []);
   for (const request of requests)
     begunIn[Math.min(LANE_CELLS - 1, Math.floor(cellAt(request.from)))]!.push(request);
-  // Clients take turns, so a lane's first request may come a little after the history's.
+  // Clients take turns, so a lane's first request may come a little after the history's first
+  // request. In that case, fill the cells before it too.
   const isPrompt = requests.length > 0 && cellAt(requests[0]!.from) <= reach;
   let state: LaneState = isPrompt && requests[0]!.state === 'answered' ? 'answered' : 'idle';
   let until = reach;
   return begunIn.map((begun, cell) => {
     if (begun.length === 0) return cell < until ? state : 'idle';
-    const worst = LANE_STATES.findLast((one) => begun.some((each) => each.state === one))!;
+    const worst = LANE_STATES.findLast((candidate) => begun.some((request) => request.state === candidate))!;
     const silent = begun.filter(({ isAnswered }) => !isAnswered).length;
     state = worst === 'answered' && 2 * silent > begun.length ? 'silent' : worst;
     until = begun.reduce((last, { to }) => Math.max(last, cellAt(to)), cell + 1 + reach);

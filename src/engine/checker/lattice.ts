@@ -1,4 +1,7 @@
-/** Which consistency model implies which, and which stay available in a partition (Bailis et al., VLDB 2014). */
+/**
+ * Describes which consistency models imply which others, and which models can stay available during
+ * a partition (Bailis et al., VLDB 2014).
+ */
 import type { Guarantee } from './verdict.ts';
 
 /** The consistency models, topologically sorted by implication, strongest first. */
@@ -28,8 +31,9 @@ const SESSIONS = [
 ] as const satisfies readonly Guarantee[];
 
 /**
- * Maps each model to those that it directly implies. Linearizability does not imply eventual consistency, because
- * majority reads can be linearizable even if the replicas never converge.
+ * Maps each model to the weaker models that it directly implies. Linearizability does not imply
+ * eventual consistency, because majority reads can be linearizable even if the replicas never
+ * converge.
  */
 export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel[]>> = {
   linearizable: ['sequential', 'bounded-staleness'],
@@ -51,8 +55,11 @@ export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel
 };
 
 /**
- * Availability of each model under a partition. `total`: every live replica can answer every request. `sticky`:
- * only if clients stay with one replica. `unavailable`: some requests must be refused.
+ * The availability that each model allows during a partition:
+ * - `total`: every live replica can answer every request.
+ * - `sticky`: every request can be answered, provided that each client keeps using the same
+ *   replica.
+ * - `unavailable`: some requests must be refused.
  */
 export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | 'unavailable'>> = {
   linearizable: 'unavailable',

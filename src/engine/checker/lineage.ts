@@ -1,7 +1,10 @@
 /**
- * Tracks which version descends from which, using the version that each acknowledged update or CAS saw. Ancestor
- * queries take logarithmic time with jump pointers (Myers 1983, "An applicative random-access stack"). A version whose
- * parent is not yet known roots a separate tree until its write is acknowledged.
+ * Tracks which version descends from which. The parent of a version is the version that its update
+ * or CAS read, which becomes known when that operation is acknowledged. Until then, a version that
+ * already has children is the root of a separate tree.
+ *
+ * Ancestor queries take logarithmic time, by using jump pointers (Myers 1983, "An applicative
+ * random-access stack").
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { INITIAL } from '../model.ts';
@@ -19,7 +22,11 @@ class VersionTreeNode {
   readonly parent: VersionTreeNode;
   readonly skipAncestor: VersionTreeNode;
   readonly root: VersionTreeNode;
-  /** The top of this node's first-child path: climb while the node is a first child. Speeds up `isAncestorOf`. */
+  /**
+   * The highest node that can be reached by climbing from this node for as long as the current node
+   * is its parent's first child. Nodes with the same `line` lie on one path, which speeds up
+   * `isAncestorOf`.
+   */
   readonly line: VersionTreeNode;
   // oxlint-disable-next-line no-unused-private-class-members -- Each child reads its parent's.
   private hasChild = false;
@@ -34,7 +41,10 @@ class VersionTreeNode {
     if (parent) parent.hasChild = true;
   }
 
-  /** True if `later`, a node of the same tree that is at least as deep, descends from this node. */
+  /**
+   * Returns true if `later` descends from this node. `later` must be in the same tree, and at least
+   * as deep.
+   */
   isAncestorOf(later: VersionTreeNode): boolean {
     let node = later;
     while (node.line !== this.line) {
@@ -73,21 +83,24 @@ export class Lineage {
     if (kinship === 'ancestor' || kinship === 'same') return;
     this.descendantsOfOrphans.delete(version);
     if (parent === INITIAL) return;
-    const parents = waiting.map((each) => this.nodes.get(each)!.parent.version);
+    const parents = waiting.map((descendant) => this.nodes.get(descendant)!.parent.version);
     this.addChild(version, parent);
-    waiting.forEach((each, i) => this.addChild(each, parents[i]!));
+    waiting.forEach((descendant, i) => this.addChild(descendant, parents[i]!));
   }
 
-  /** How `a` is related to `b`, as far as is known. The initial version is an ancestor of all others. */
+  /**
+   * Returns how `a` is related to `b`, as far as is known. The initial version is an ancestor of
+   * all other versions.
+   */
   relationOf(a: VersionId, b: VersionId): VersionRelation {
     if (a === b) return 'same';
     if (a === INITIAL) return 'ancestor';
     if (b === INITIAL) return 'descendant';
-    const one = this.nodes.get(a);
-    const other = this.nodes.get(b);
-    if (!one || !other || one.root !== other.root) return 'none';
-    if (one.depth < other.depth) return one.isAncestorOf(other) ? 'ancestor' : 'none';
-    return other.isAncestorOf(one) ? 'descendant' : 'none';
+    const nodeA = this.nodes.get(a);
+    const nodeB = this.nodes.get(b);
+    if (!nodeA || !nodeB || nodeA.root !== nodeB.root) return 'none';
+    if (nodeA.depth < nodeB.depth) return nodeA.isAncestorOf(nodeB) ? 'ancestor' : 'none';
+    return nodeB.isAncestorOf(nodeA) ? 'descendant' : 'none';
   }
 
   clone(): Lineage {

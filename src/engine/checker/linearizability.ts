@@ -1,6 +1,7 @@
 /**
- * Online linearizability checker for a whole run. One register checker per (service, key) suffices because
- * linearizability is local (Herlihy & Wing 1990).
+ * Checks a whole run for linearizability online, that is, event by event as the run proceeds. Each
+ * key of each service has its own `RegisterChecker`. That is enough because linearizability is a
+ * local property: a history is linearizable if the history of each key is (Herlihy & Wing 1990).
  */
 import { ByKey } from '../history/by-key.ts';
 import type { HistoryEvent } from '../history/history.ts';
@@ -13,14 +14,18 @@ export class LinearizabilityChecker {
   private violated = false;
   private readonly startsMidRun: boolean;
 
-  /** Set `midway` if the checker starts mid-run, at a mode switch, and so has not seen the earlier operations. */
+  /**
+   * Set `startsMidRun` if the checker starts at a mode switch, and so has not seen the earlier
+   * operations.
+   */
   constructor(startsMidRun = false) {
     this.startsMidRun = startsMidRun;
   }
 
   /**
-   * Processes the next event. Returns the violation that the event makes certain, or null. `wrongValue` is
-   * what the value checker found in it, and comes first.
+   * Processes the next event, and returns the violation that the event makes certain, or null.
+   * `wrongValue` is the violation, if any, that the value checker (values.ts) found in the same
+   * event. It takes precedence over a violation of the order.
    */
   push(event: HistoryEvent, wrongValue: Violation | null = null): Violation | null {
     const { service, key } = event;
@@ -47,7 +52,10 @@ export class LinearizabilityChecker {
   }
 }
 
-/** The verdict on the operations since each service's latest mode switch, or on the whole run if none has switched. */
+/**
+ * Returns the verdict on the operations since each service's latest mode switch, or on the whole
+ * run if no service has switched.
+ */
 export function verdictSinceSwitch(
   wholeRun: LinearizabilityChecker,
   sinceSwitch: readonly LinearizabilityChecker[],

@@ -1,18 +1,31 @@
 /**
- * Marks the stale reads, dirty reads and lost writes of a recorded history. A verdict names only the first violation;
- * marks show how many there were, and when.
+ * Finds all stale reads, dirty reads and lost writes in a recorded history, and labels ("marks")
+ * those operations. A checker's verdict names only the first violation, whereas the marks show how
+ * many anomalies there were, and when.
+ *
+ * Each key is handled on its own, by a function for its data type. Only sets and registers are
+ * supported. An operation is marked only if the anomaly is certain, and a count is reported only if
+ * every anomaly of that kind could be found.
  */
 import { bisectLeft } from 'd3-array';
 import { byKey, firstUnder, operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../history/recorded.ts';
 
-/** A count is absent if the history cannot tell. One read can be both stale and dirty, so never add them up. */
+/**
+ * The number of anomalies of each kind. A count is absent if it cannot be determined from the
+ * history. A read can be both stale and dirty, so never add the counts up.
+ */
 export interface AnomalyCounts {
-  /** Reads that lack something which was confirmed before they began, and survived. */
+  /**
+   * The number of reads that miss a write that was confirmed before the read began and was not
+   * lost.
+   */
   readonly stale?: number;
-  /** Reads that show a write, confirmed or not, which the final read lacks. */
+  /**
+   * The number of reads that show a write, confirmed or not, that is missing from the final read.
+   */
   readonly dirty?: number;
-  /** Confirmed writes that the final read lacks. */
+  /** The number of confirmed writes that are missing from the final read. */
   readonly lost?: number;
 }
 
@@ -21,7 +34,10 @@ export const MARKS: readonly Mark[] = ['stale', 'dirty', 'lost'];
 
 export interface Marks {
   readonly operations: readonly RecordedOperation[];
-  /** The indices of the operations that certainly deserve each mark, even where its count is absent. */
+  /**
+   * For each kind of anomaly, the indices of the operations that certainly have it. These are
+   * listed even if `counts` has no total for that kind.
+   */
   readonly marked: Readonly<Record<Mark, ReadonlySet<number>>>;
   readonly counts: AnomalyCounts;
   /** The indices of a set's final reads. */
@@ -29,7 +45,10 @@ export interface Marks {
 }
 
 type Marked = Record<Mark, Set<number>>;
-/** Marks the operations of one key, and returns the marks of which it has found every one. */
+/**
+ * A function that marks the anomalies among the operations of one key. It returns the kinds of
+ * anomaly for which it has found every occurrence.
+ */
 type Marker = (
   operations: readonly RecordedOperation[],
   history: RecordedHistory,
@@ -52,15 +71,19 @@ export function marksOf(history: RecordedHistory): Marks {
 }
 
 type Name = number | string;
-/** Numbers stand for themselves, which saves a string for each member of each read. */
+/**
+ * Returns a map key for a value. A number is used as it is, which avoids creating a string for each
+ * member of each read.
+ */
 const nameOf = (value: unknown): Name =>
   typeof value === 'number' ? value : JSON.stringify(value);
 const membersOf = ({ answered }: RecordedOperation): Name[] =>
   (answered as readonly unknown[]).map(nameOf);
 
 /**
- * Those of the answered `reads` that are marked as final. If there are none, the last read is final, as in Jepsen, with
- * the reads that overlap it, provided that they began after every write had ended.
+ * Returns the final reads among the answered `reads`, which are those that the history flags as
+ * final. If it flags none, then as in Jepsen the last read and the reads that overlap it are final,
+ * provided that they began after every write had ended.
  */
 function finalReads(
   reads: readonly RecordedOperation[],
@@ -71,13 +94,15 @@ function finalReads(
     events[call]!.isFinal ?? events[end]?.isFinal;
   const marked = reads.filter(isMarked);
   if (marked.length > 0) return marked;
-  // An operation whose outcome is unknown has no end. No read must show it, so only its call counts.
-  const rest = operations
+  // Find the index of the last write event. For an operation with an unknown outcome, use its
+  // invocation, because it has no end and no read is required to show it.
+  const lastWriteIndex = operations
 
-    // A read changes nothing. But an unanswered one that is marked as final says that those before it are not.
+    // Ignore reads, because they change nothing. The exception is an unanswered read that is
+    // flagged as final, which shows that the reads before it are not final.
     .filter((operation) => operation.f !== 'read' || isMarked(operation))
     .reduce((latest, { call, end }) => Math.max(latest, end < Infinity ? end : call), -1);
-  return reads.filter(({ call, end }) => call > rest && end > reads.at(-1)!.call);
+  return reads.filter(({ call, end }) => call > lastWriteIndex && end > reads.at(-1)!.call);
 }
 
 const markSet: Marker = (operations, history, marked, finalIndices) => {
@@ -97,13 +122,14 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
     const lastShownAt = new Map<Name, number>();
     for (const { answered, call } of reads)
       for (const member of answered as readonly unknown[]) lastShownAt.set(nameOf(member), call);
-    // Only a read that lacks something confirmed can be stale, which spares the others a second pass.
+    // First find the reads that miss any confirmed member. Only those reads can be stale, so the
+    // second pass skips all others.
     const lacking = readsLacking(reads, confirmedAt, () => Infinity);
     const stale = readsLacking(lacking, confirmedAt, (name) => lastShownAt.get(name) ?? -1);
     for (const { index } of stale) marked.stale.add(index);
     return lacking.length > stale.length ? [] : ['stale'];
   }
-  // Each node may make a final read. What one of them shows is not lost.
+  // Each node may make its own final read. A member is not lost if any of these reads shows it.
   const survivors = new Set(finals.flatMap(membersOf));
   const finalCall = finals.at(-1)!.call;
   const survivesUntil = (name: Name): number => (survivors.has(name) ? Infinity : -1);
@@ -118,25 +144,27 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
 };
 
 /**
- * The reads that lack a member which was confirmed before they began, and which survived until then. It compares how
- * many such members there are with how many a read shows, so its cost is the size of the reads.
+ * Returns the reads that miss a required member: a member that was confirmed before the read began,
+ * and is known to have survived until then. For each read, it compares the number of required
+ * members with the number of them that the read shows, so the cost is proportional to the total
+ * size of the reads.
  */
 function readsLacking(
   reads: readonly RecordedOperation[],
   confirmedAt: ReadonlyMap<Name, number>,
   survivesUntil: (name: Name) => number,
 ): RecordedOperation[] {
-  const owed = new Map<Name, { from: number; until: number; lastCountedIn: number }>();
+  const required = new Map<Name, { from: number; until: number; lastCountedIn: number }>();
   for (const [name, from] of confirmedAt) {
     const until = survivesUntil(name);
-    if (from < until) owed.set(name, { from, until, lastCountedIn: -1 });
+    if (from < until) required.set(name, { from, until, lastCountedIn: -1 });
   }
-  const starts = Float64Array.from(owed.values(), ({ from }) => from).sort();
-  const ends = Float64Array.from(owed.values(), ({ until }) => until).sort();
+  const starts = Float64Array.from(required.values(), ({ from }) => from).sort();
+  const ends = Float64Array.from(required.values(), ({ until }) => until).sort();
   return reads.filter(({ call, answered }) => {
     let shown = 0;
     for (const member of answered as readonly unknown[]) {
-      const span = owed.get(nameOf(member));
+      const span = required.get(nameOf(member));
       if (!span || span.from > call || span.until < call || span.lastCountedIn === call) continue;
       span.lastCountedIn = call;
       shown++;
@@ -146,8 +174,9 @@ function readsLacking(
 }
 
 /**
- * A register's read is stale if its value was in place before another write began, and that write was confirmed before
- * the read began. An overwrite looks like a loss, so nothing is called lost or dirty.
+ * Marks the stale reads of a register. A read is stale if its value had been written before another
+ * write began, and that other write was confirmed before the read began. Nothing is marked as lost
+ * or dirty, because a lost write cannot be told apart from an overwritten write.
  */
 const markRegister: Marker = (operations, { model, init }, marked) => {
   if (operations.some(({ f }) => f === 'append')) return [];

@@ -1,7 +1,11 @@
 /**
- * Checks a history against every consistency model, giving a verdict and proof for each. Verdicts rest on what
- * clients saw; only the eventual models may use replica state. Verdicts are consistent: if a model holds, so do
- * all weaker ones.
+ * Checks a history against every consistency model, and gives a verdict and a proof for each. The
+ * verdicts are based on what the clients saw; only the eventual models may also use the state of
+ * the replicas.
+ *
+ * The models are checked from the strongest down, and the search for a model is skipped if a
+ * stronger model holds. The verdicts never contradict each other: if a model holds, so do all the
+ * models that it implies.
  */
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { RecordedHistory } from '../history/recorded.ts';
@@ -43,8 +47,8 @@ export interface ModelResult {
   readonly why: ModelVerdict['why'] | 'unsettled' | 'other';
   readonly basis: 'values' | 'state';
   /**
-   * Number of reads that were checked against the model (for convergence, the number of writes). If it is 0, the
-   * verdict `ok` only means that there was nothing to check.
+   * The number of reads that were checked against the model (for convergence, the number of
+   * writes). If it is 0, the verdict `ok` only means that there was nothing to check.
    */
   readonly checked: number;
   /** The operations involved in a violation, as indices into the history. */
@@ -53,12 +57,19 @@ export interface ModelResult {
 }
 
 export interface ModelReport {
+  /** The result for each consistency model. */
   readonly rungs: Readonly<Record<ConsistencyModel, ModelResult>>;
   readonly counts: {
     readonly operations: number;
-    /** Number of completed operations that report the version they saw, whether or not they also write. */
+    /**
+     * The number of completed operations that report which version they saw, whether or not they
+     * also write.
+     */
     readonly reads: number;
-    /** Number of pairs of overlapping operations on one key that include a write. */
+    /**
+     * The number of pairs of overlapping operations on the same key in which at least one operation
+     * is a write.
+     */
     readonly concurrent: number;
     readonly pending: number;
   };
@@ -66,28 +77,37 @@ export interface ModelReport {
 }
 
 export interface ModelReportOptions {
-  /** Observed replica state. Without it, convergence is judged from the final reads. */
+  /**
+   * The observed state of the replicas. If it is omitted, convergence is judged from the final
+   * reads.
+   */
   readonly convergence?: ReplicaConvergence;
-  /** Staleness bounds. The default, 10 writes and 5 s, is Azure Cosmos DB's tightest for one region. */
+  /**
+   * The limits for bounded staleness. The default is 10 writes and 5 s, the tightest that Azure
+   * Cosmos DB offers for one region.
+   */
   readonly bounds?: Bounds;
   /** The most steps that the search for a sequential order may take. A step appends one operation to the order. */
   readonly budget?: number;
-  /** Without these, only versions are compared, and not their amounts. */
+  /**
+   * The rules for checking the amounts that each key returns. If they are omitted, only version ids
+   * are compared.
+   */
   readonly valueRules?: ByKey<ValueRules>;
 }
 
-const BOUNDS: Bounds = { k: 10, t: 5_000_000 };
+const DEFAULT_BOUNDS: Bounds = { k: 10, t: 5_000_000 };
 
 export function modelReportOf(
   records: readonly OperationRecord[],
   options: ModelReportOptions = {},
 ): ModelReport {
-  return judged(records, options, 0, null);
+  return buildReport(records, options, 0, null);
 }
 
 /**
- * Checks an imported register history against every consistency model; null for other histories. Pass `judgement` to
- * avoid repeating a linearizability search.
+ * Checks an imported register history against every consistency model. Returns null for any other
+ * kind of history. Pass `judgement` to avoid repeating a linearizability search.
  */
 export function modelReportOfRecorded(
   history: RecordedHistory,
@@ -99,8 +119,8 @@ export function modelReportOfRecorded(
   const { records, ambiguousReadCount } = found;
   const searched = ambiguousReadCount > 0 ? (judgement ?? judgeLinearizable(history)) : null;
   // Imported histories have event indices instead of times, so the time bound on staleness cannot be checked.
-  const bounds = { k: options.bounds?.k ?? BOUNDS.k, t: Infinity };
-  return judged(records, { ...options, bounds }, ambiguousReadCount, searched);
+  const bounds = { k: options.bounds?.k ?? DEFAULT_BOUNDS.k, t: Infinity };
+  return buildReport(records, { ...options, bounds }, ambiguousReadCount, searched);
 }
 
 /** Checks an imported history against one weak consistency model, using only sessions and values, not real time. */
@@ -138,9 +158,9 @@ export function modelReportOfTransactions(
   return { rungs: propagateVerdicts(results), counts, worst: { k: 0, t: 0 } };
 }
 
-function judged(
+function buildReport(
   records: readonly OperationRecord[],
-  { convergence: replicas, bounds = BOUNDS, budget, valueRules }: ModelReportOptions,
+  { convergence: replicas, bounds = DEFAULT_BOUNDS, budget, valueRules }: ModelReportOptions,
   undecided: number,
   offline: Judgement | null,
 ): ModelReport {
@@ -162,7 +182,7 @@ function judged(
   const models = new WeakModels(transactions, budget);
   const results: Partial<Record<ConsistencyModel, ModelResult>> = {};
   results.linearizable = offline
-    ? result(ofJudgement(offline), true)
+    ? result(resultOfJudgement(offline), true)
     : result(replay.checkLinearizability(models));
   const holds = (model: ConsistencyModel): boolean =>
     results[model]?.verdict === 'ok' ||
@@ -186,11 +206,12 @@ function judged(
     proof: first === null ? null : proofOfLag(records, replay.positionOf(first)),
   });
   const wrongValue = valueRules && replay.proofOfWrongValue(valueRules);
-  // No order, however weak, explains an impossible amount.
+  // An impossible amount violates all of these models, because no order of the operations can
+  // explain it.
   if (wrongValue)
     for (const model of ['linearizable', ...WEAK_MODELS] as const)
       results[model] = result({ verdict: 'violated', proof: wrongValue });
-  Object.assign(results, agreement(records, replicas));
+  Object.assign(results, convergenceResults(records, replicas));
   return {
     rungs: propagateVerdicts(results as Record<ConsistencyModel, ModelResult>),
     counts: {
@@ -203,7 +224,7 @@ function judged(
   };
 }
 
-function ofJudgement({
+function resultOfJudgement({
   verdict,
   witness,
 }: Judgement): Pick<ModelResult, 'verdict' | 'why' | 'proof'> {
@@ -214,7 +235,7 @@ function ofJudgement({
   return { verdict, why, proof: { kind, operations, blame, cycle, support: [] } };
 }
 
-function agreement(
+function convergenceResults(
   records: readonly OperationRecord[],
   replicas: ReplicaConvergence | undefined,
 ): Record<'eventual' | 'strong-eventual', ModelResult> {
@@ -236,7 +257,10 @@ function agreement(
   return { eventual, 'strong-eventual': notApplicable };
 }
 
-/** Resolves `unknown` results: a model is violated if a weaker one is, and holds if a stronger one does. */
+/**
+ * Resolves `unknown` results where possible: a model is violated if a weaker model is violated, and
+ * holds if a stronger model holds.
+ */
 function propagateVerdicts(
   results: Record<ConsistencyModel, ModelResult>,
 ): Record<ConsistencyModel, ModelResult> {
@@ -320,7 +344,7 @@ class HistoryReplay {
     return Object.fromEntries(
       SESSION_GUARANTEES.map((guarantee) => {
         const counts = all.map((status) => status[guarantee]);
-        const checked = counts.reduce((sum, each) => sum + each.checked - each.undecided, 0);
+        const checked = counts.reduce((sum, count) => sum + count.checked - count.undecided, 0);
         const first = checker.violations.find((found) => found.guarantee === guarantee);
         const proof = first ? this.proofOf(first, models) : null;
         return [guarantee, { verdict: first ? 'violated' : 'ok', checked, proof }];

@@ -16,7 +16,10 @@ export class PreSwitchVersions {
       this.firstVersionAfterSwitch.set(client, version);
   }
 
-  /** True if `version` predates the mode switch and has not been observed before. */
+  /**
+   * Returns true if `version` predates the mode switch and has not been observed before, and
+   * remembers that it has now been observed.
+   */
   isFirstSighting(version: VersionId): boolean {
     const first = this.firstVersionAfterSwitch.get(clientOf(version)) ?? Infinity;
     if (version >= first || this.observedVersions.has(version)) return false;

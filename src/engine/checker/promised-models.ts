@@ -1,4 +1,7 @@
-/** Judges transactions by the models that their database promises, as Elle's `:consistency-models` does. */
+/**
+ * Checks a history of transactions against the consistency models that its database claims to
+ * provide, like the `:consistency-models` option of the Elle checker.
+ */
 import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory } from '../history/recorded.ts';
 import type { IsolationModel } from './isolation-models.ts';
@@ -14,12 +17,16 @@ import { judgeIsolation, witnessOf } from './transactional.ts';
 import type { IsolationJudgement } from './transactional.ts';
 import type { Verdict } from './verdict.ts';
 
-/** A model as an isolation level, and the order that its snapshots must also respect. */
+/**
+ * Splits a model into an isolation level and the additional order (real time, session order or
+ * none) that its snapshots must respect.
+ */
 function definitionOf(model: IsolationModel): readonly [level: Isolation, order: Counted] {
   if (model === 'strong-snapshot-isolation') return ['snapshot-isolation', '-realtime'];
   if (model === 'strong-session-snapshot-isolation') return ['snapshot-isolation', '-process'];
   if (model === 'strong-serializable') return ['strict-serializable', ''];
-  // The two differ only in predicate reads, which these histories do not have.
+  // Repeatable read is treated as serializable. The two differ only for predicate reads, which
+  // these histories do not have.
   return [model === 'repeatable-read' ? 'serializable' : model, ''];
 }
 
@@ -32,7 +39,10 @@ function forbids(model: IsolationModel, name: AnomalyName): boolean {
   return rulesOut(name, level) || (isInOrder && !name.startsWith('G2-item'));
 }
 
-/** Whether snapshot isolation holds when each snapshot must include what precedes it in `order`. */
+/**
+ * Checks snapshot isolation with the added rule that each snapshot must include all transactions
+ * that precede its transaction in `order`.
+ */
 function orderedSnapshots({ model, init, events }: RecordedHistory, order: Counted): Verdict {
   const transactions = operationsOf(events).map(transactionOf);
   if (model === 'list-append') {
@@ -61,7 +71,8 @@ function verdictUnder(
   }
   const { verdict, holds = null, isUnproven, anomalies } = found;
   if (verdict !== 'violated') return verdict;
-  // A cycle without edges is named after one possible order of blind writes. Another order may satisfy `model`.
+  // Ignore the anomalies without edges. Such an anomaly is named after just one possible order of
+  // the blind writes, and another order may satisfy `model`.
   const cycles = anomalies.filter(({ edges }) => edges.length > 0);
   if (weaker(holds, level) !== level || cycles.some(({ name }) => forbids(model, name)))
     return 'violated';
@@ -70,11 +81,14 @@ function verdictUnder(
 }
 
 export interface PromisedJudgement extends IsolationJudgement {
-  /** Those of the promised models that have this verdict. */
+  /** The promised models whose own verdict equals the overall verdict. */
   readonly requestedModels: readonly IsolationModel[];
 }
 
-/** Every one of `models` must hold. Only the anomalies that one of them forbids are reported. */
+/**
+ * Checks that every one of `models` holds. An anomaly is reported only if one of these models
+ * forbids it.
+ */
 export function judgePromised(
   history: RecordedHistory,
   models: readonly IsolationModel[],
@@ -82,7 +96,7 @@ export function judgePromised(
 ): PromisedJudgement {
   const found = judgeIsolation(history, options);
   const verdicts = models.map((model) => verdictUnder(model, history, found));
-  const verdict = (['violated', 'unknown'] as const).find((one) => verdicts.includes(one)) ?? 'ok';
+  const verdict = (['violated', 'unknown'] as const).find((candidate) => verdicts.includes(candidate)) ?? 'ok';
   const requestedModels = models.filter((_, at) => verdicts[at] === verdict);
   const isStrict = requestedModels.some(
     (model) => definitionOf(model)[0] === 'strict-serializable',

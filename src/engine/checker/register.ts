@@ -1,7 +1,16 @@
 /**
- * Online linearizability checker for one register with unique written values and read-modify-write (zones.ts has the
- * theory). Reports a violation at the first event that makes it certain, and discards versions that can no longer
- * affect the verdict. After a violation it restarts with an unknown initial value.
+ * Checks one register for linearizability online, event by event. It requires every written value
+ * to be unique, and supports read-modify-write operations ("updates").
+ *
+ * Each version of the register has a `Cluster`, which summarises the operations that wrote and read
+ * the version. Updates link versions into chains, and each chain has a `Block`. Every cluster and
+ * block records its earliest completion and its latest invocation. Two blocks contradict each other
+ * if each has an operation that completed before an operation of the other began. zones.ts explains
+ * the theory.
+ *
+ * A violation is reported at the first event that makes it certain. The checker then resets, and
+ * continues with an unknown initial value. To bound its memory, it discards ("retires") the
+ * versions that can no longer affect the verdict.
  */
 import type { HistoryEvent } from '../history/history.ts';
 import { INITIAL } from '../model.ts';
@@ -35,11 +44,12 @@ export class RegisterChecker {
   private epoch = 0;
   private resetIndex = -1;
   /**
-   * The register's version at the checker's last reset, or null if not yet known. `initialObservedBy` is the operation
-   * that revealed this version.
+   * The register's version at the checker's last reset, or null if that version is not known yet.
    */
   private initialVersion: VersionId | null = INITIAL;
+  /** The operation that revealed `initialVersion`. */
   private initialObservedBy: OperationId = INITIAL;
+  /** The number of stored versions at which the old versions are next retired. */
   private sweepThreshold = 4;
   private readonly preSwitch: PreSwitchVersions | null;
 
@@ -131,8 +141,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Fast path that appends an update's version (`own`) to a chain. Requires that the update read the chain's last
-   * version (`front`) and that nothing has read `own` yet.
+   * Appends an update's version (`own`) to a chain. This is a fast path, which requires that the
+   * update read the chain's last version (`front`) and that nothing has read `own` yet.
    */
   private appendToChain(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.chainId)!;
@@ -159,8 +169,8 @@ export class RegisterChecker {
     const cluster = this.findObservedVersion(event, version, call);
     if (cluster === null) return null;
     if ('model' in cluster) return cluster;
-    const glued = this.ensureBlock(event, cluster, call);
-    if (glued) return glued;
+    const violation = this.ensureBlock(event, cluster, call);
+    if (violation) return violation;
     const block = this.blocks.get(cluster.chainId)!;
     const byRead = event.f === 'read';
     if (cluster.firstCompletionIndex === NOT_YET) {
@@ -196,8 +206,8 @@ export class RegisterChecker {
     behind: Cluster,
     call: number,
   ): Violation | null {
-    const glued = this.joinChains(event, seen, behind, call);
-    return glued ?? this.findZoneConflict(event, seen, call, this.blocks.get(behind.chainId)!);
+    const violation = this.joinChains(event, seen, behind, call);
+    return violation ?? this.findZoneConflict(event, seen, call, this.blocks.get(behind.chainId)!);
   }
 
   private joinChains(

@@ -1,6 +1,7 @@
 /**
- * Tracks retired versions: those too old for a linearizable read to return. To bound memory, only recent ones are
- * stored. Older ones are inferred from the order of each client's writes.
+ * Remembers the versions that the live linearizability checker has retired, because they are too
+ * old for a linearizable read to return. To bound memory, only the recently retired versions are
+ * stored. Older versions are recognised by their ids, which increase with each write of a client.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
@@ -8,16 +9,22 @@ import type { Cluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
-  /** The checker's epoch when it retired this version. A violation starts a new epoch and invalidates older proofs. */
+  /**
+   * The checker's epoch when it retired this version. Each violation starts a new epoch, which
+   * invalidates the proofs of earlier epochs.
+   */
   readonly epoch: number;
   readonly writeFailed: boolean;
   readonly nextInChain: VersionId | null;
-  /** The first operation that returned this version; 0 if none did. */
+  /** The first operation that returned this version, or 0 if none did. */
   readonly firstCompletedOp: OperationId;
   readonly proof: RetirementProof;
 }
 
-/** Evidence that a version was overwritten: its replacement, and the operations that prove their order. */
+/**
+ * The evidence that a version was overwritten: the version that replaced it, and the operations
+ * that prove the order of the two versions.
+ */
 export interface RetirementProof {
   readonly newerVersion: VersionId;
   readonly newerOp: OperationId;
@@ -40,8 +47,8 @@ export const NO_PROOF: RetirementProof = {
 /** The `epoch` reported for a version overwritten so long ago that the checker has discarded its details. */
 export const LONG_AGO = -1;
 
-const ROW = 128;
-const ROWS = 4;
+const BATCH_SIZE = 128;
+const MAX_FULL_BATCHES = 4;
 
 /**
  * Builds the proof that `version` overwrote an older version. `firstCompletedOp` is the first operation that saw
@@ -64,7 +71,8 @@ export class RetiredVersions {
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private fullBatches: readonly (readonly RetiredVersion[])[] = [];
   /**
-   * For each client, the highest version id that has been evicted from `fullBatches`. Immutable, so clones share it.
+   * For each client, the highest version id that has been evicted from `fullBatches`. The map is
+   * immutable, so clones share it.
    */
   private highestEvictedByClient: ReadonlyMap<ClientId, VersionId> = new Map();
 
@@ -77,10 +85,10 @@ export class RetiredVersions {
       ? this.currentBatch.findIndex(({ version }) => version === retired.version)
       : -1;
     this.currentBatch[place < 0 ? this.currentBatch.length : place] = retired;
-    if (this.currentBatch.length < ROW) return;
+    if (this.currentBatch.length < BATCH_SIZE) return;
     this.fullBatches = [...this.fullBatches, this.currentBatch];
     this.currentBatch = [];
-    if (this.fullBatches.length <= ROWS) return;
+    if (this.fullBatches.length <= MAX_FULL_BATCHES) return;
     const highestEvictedByClient = new Map(this.highestEvictedByClient);
     for (const { version } of this.fullBatches[0]!) {
       highestEvictedByClient.set(
@@ -95,7 +103,7 @@ export class RetiredVersions {
   find(version: VersionId): RetiredVersion | undefined {
     for (let i = this.fullBatches.length; i >= 0; i--) {
       const retired = (this.fullBatches[i] ?? this.currentBatch).findLast(
-        (each) => each.version === version,
+        (entry) => entry.version === version,
       );
       if (retired) return retired;
     }

@@ -1,6 +1,7 @@
 /**
- * Bank invariant: a read of all accounts must show every account, the right total and no negative balance. To explain a
- * wrong total, the checker looks for half-applied transfers.
+ * Checks the bank invariant: a read of all accounts must show every account, the right total and no
+ * negative balance. To explain a wrong total, the checker searches for half-applied transfers, of
+ * which only the debit or only the credit took effect.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';
@@ -12,6 +13,7 @@ export type BankBreach = 'total' | 'missing' | 'negative';
 export interface BankOptions {
   /** Expected total. Defaults to the sum of the initial balances. */
   readonly total?: number;
+  /** If true, negative balances are allowed. */
   readonly mayOwe?: boolean;
 }
 
@@ -22,15 +24,15 @@ interface Transfer {
 }
 
 /**
- * Maximum steps when searching for the half-applied transfers behind a wrong total. If the search hits this limit, no
- * transfer is blamed.
+ * The maximum number of steps in the search for the half-applied transfers that explain a wrong
+ * total. If the search reaches this limit, no transfer is blamed.
  */
-const TRIES = 100_000;
+const MAX_SEARCH_STEPS = 100_000;
 /**
  * When a total is wrong, blame no transfer if there are more than this many candidates. With so many, some subset would
  * match the discrepancy by chance.
  */
-const SUSPECTS = 500;
+const MAX_CANDIDATES = 500;
 
 export function judgeBank(
   init: Accounts,
@@ -86,7 +88,7 @@ function halfAppliedTransfers(
     ({ f, type, call, end }) =>
       f === 'transfer' && type !== 'fail' && end > lastCorrect.call && call < read.end,
   );
-  if (between.length > SUSPECTS) return [];
+  if (between.length > MAX_CANDIDATES) return [];
   const left = new Map(
     Object.keys({ ...lastCorrect.accounts, ...accounts }).map((name) => [
       name,
@@ -101,11 +103,11 @@ function halfAppliedTransfers(
     halves: number,
     blame: readonly number[],
   ): readonly number[] | null => {
-    if (++tries > TRIES) return null;
+    if (++tries > MAX_SEARCH_STEPS) return null;
     const next = between[at];
     if (!next) return [...left.values()].every((amount) => amount === 0) ? blame : null;
     const { from, to, amount } = next.asked as Transfer;
-    for (const [paid, got] of LEGS) {
+    for (const [paid, got] of TRANSFER_STATES) {
       const half = paid === got ? 0 : 1;
       if (half > halves) continue;
       add(from, paid * amount);
@@ -125,7 +127,7 @@ function halfAppliedTransfers(
 }
 
 /** The possible states of a transfer, as [debited, credited]. */
-const LEGS = [
+const TRANSFER_STATES = [
   [1, 1],
   [0, 0],
   [1, 0],

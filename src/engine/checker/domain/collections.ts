@@ -13,20 +13,22 @@ type SetBreach = 'lost' | 'duplicate' | 'unexpected';
 export interface SetJudged extends InvariantJudgement<SetBreach> {
   /** The number of elements that had been acknowledged or read, but were temporarily missing from later reads. */
   readonly stale: number;
-  /** Number of acknowledged elements that could not be checked because no read followed their add. */
+  /**
+   * The number of acknowledged elements that could not be checked, because no read came after they
+   * were added.
+   */
   readonly neverRead: number;
 }
 
 interface CollectionElement {
   readonly id: string;
-  /** `valueJson` is the element's value as JSON. `key` is the key of the set that contains the element. */
+  /** The element's value as JSON. */
   readonly valueJson: string;
+  /** The key of the set that contains the element. */
   readonly key: string | null;
-  /**
-   * `firstSeenIndex` is the index of the first event that showed this element was in the set; `firstSeenBy` is its
-   * operation.
-   */
+  /** The index of the first event that showed the element to be in the set. */
   readonly firstSeenIndex: number;
+  /** The index of the operation to which that first event belongs. */
   readonly firstSeenBy: number;
 }
 

@@ -1,9 +1,11 @@
 /**
- * Checks eventually consistent sets and counters (as in Maelstrom). No read may show a value that was never added, and
- * final reads must show every add. If the history marks no read as final, a read counts as final if no other read
- * starts after it ends (as in Jepsen's set-full). If a process ends on a stale read that is not final, the verdict is
- * unknown, because its replica may still catch up. Replicas are said to converge only if the final reads come after
- * every acknowledged add, are all answered, and agree.
+ * Checks eventually consistent sets and counters, as Maelstrom does. No read may show a value that
+ * was never added, and the final reads must show every add.
+ *
+ * If the history marks no read as final, a read counts as final if no other read starts after it
+ * ends (as in Jepsen's set-full). If the last read of a process is stale but not final, the verdict
+ * is unknown, because its replica may still catch up. The replicas count as converged only if the
+ * final reads come after every acknowledged add, are all answered, and agree.
  */
 import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
@@ -14,15 +16,17 @@ import { counterBreaches, SUMS } from './counter.ts';
 export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
   readonly kind: 'unexpected' | 'diverged';
-  /**
-   * `read` is the index of the faulty read. `source` is the index of the first completed operation that proves `value`
-   * was added, if any.
-   */
+  /** The index of the faulty read. */
   readonly read: number;
+  /**
+   * The index of the first completed operation that proves that `value` was added, or null if there
+   * is none.
+   */
   readonly source: number | null;
   /**
-   * For a set, the unexpected or missing element. For a counter, the possible total nearest to the value read, or null
-   * if the value read is neither too low nor too high.
+   * For a set, this is the unexpected or missing element. For a counter, it is the possible total
+   * that is nearest to the value read, or null if the value read is impossible although it lies
+   * between the lowest and the highest possible total.
    */
   readonly value: unknown;
 }
@@ -74,29 +78,29 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
     const first = firstUnder(init, key);
     const findings =
       model === 'eventual-set'
-        ? ofSet((first ?? []) as readonly unknown[], adds, reads)
-        : ofCounter(Number(first), adds, reads);
+        ? checkSet((first ?? []) as readonly unknown[], adds, reads)
+        : checkCounter(Number(first), adds, reads);
     const marked = reads.filter(isMarked);
     const lastCall = (marked.at(-1) ?? reads.at(-1))?.call ?? -1;
     const final = marked.length > 0 ? marked : reads.filter(({ end }) => end > lastCall);
     const acknowledged = adds.filter(({ type }) => type === 'ok');
-    const rest = acknowledged.reduce((last, { end }) => Math.max(last, end), -1);
+    const lastAddEnd = acknowledged.reduce((last, { end }) => Math.max(last, end), -1);
     for (const divergence of findings.unexpected) found.push(divergence);
     for (const divergence of findings.staleReadBreaches(final)) {
-      if (marked.length > 0 || operations[divergence.read]!.call > rest) found.push(divergence);
+      if (marked.length > 0 || operations[divergence.read]!.call > lastAddEnd) found.push(divergence);
       else isUnsettled = true;
     }
     const asked = own.filter(({ f }) => f === 'read');
     const askedLast = asked.some(isMarked)
       ? asked.filter(isMarked)
-      : asked.filter(({ call }) => call > rest);
-    isUnanswered ||= lastOfEach(askedLast).some(({ type }) => type !== 'ok');
-    const atRest = (marked.length > 0 ? marked : lastOfEach(reads)).filter(
-      ({ call }) => call > rest,
+      : asked.filter(({ call }) => call > lastAddEnd);
+    isUnanswered ||= lastReadPerProcess(askedLast).some(({ type }) => type !== 'ok');
+    const readsAfterAdds = (marked.length > 0 ? marked : lastReadPerProcess(reads)).filter(
+      ({ call }) => call > lastAddEnd,
     );
-    for (const { read } of findings.staleReadBreaches(atRest))
+    for (const { read } of findings.staleReadBreaches(readsAfterAdds))
       behind.add(operations[read]!.process);
-    isDiffering ||= new Set(atRest.map(stateOf)).size > 1;
+    isDiffering ||= new Set(readsAfterAdds.map(stateOf)).size > 1;
     unchecked += acknowledged.filter(({ end }) => end > lastCall).length;
     isRead ||= reads.length > 0;
   }
@@ -123,7 +127,10 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
   };
 }
 
-/** The calls of the operations that are marked as final, on either of their events. */
+/**
+ * Returns the invocation index of each operation that is marked as final, whether the mark is on
+ * its invocation or on its completion.
+ */
 function finalCallsIn(events: RecordedHistory['events']): ReadonlySet<number> {
   const calls = new Set<number>();
   const latestCall = new Map<number | string, number>();
@@ -134,7 +141,7 @@ function finalCallsIn(events: RecordedHistory['events']): ReadonlySet<number> {
   return calls;
 }
 
-const lastOfEach = (reads: Operations): Operations => [
+const lastReadPerProcess = (reads: Operations): Operations => [
   ...new Map(reads.map((read) => [read.process, read])).values(),
 ];
 
@@ -145,7 +152,10 @@ function stateOf({ answered }: RecordedOperation): string {
 
 interface ObservedSetElement {
   readonly value: unknown;
-  /** Event index at which the element's first add was invoked; -1 for an initial element. */
+  /**
+   * The index of the event that invoked the first add of this element, or -1 for an initial
+   * element.
+   */
   readonly firstAddIndex: number;
   /**
    * The earliest-completing operation that proves the element is in the set: its acknowledged add, or a read that
@@ -154,7 +164,7 @@ interface ObservedSetElement {
   earliestWitness: RecordedOperation | null;
 }
 
-function ofSet(
+function checkSet(
   first: readonly unknown[],
   adds: Operations,
   reads: Operations,
@@ -162,7 +172,7 @@ function ofSet(
   const elements = new Map<unknown, ObservedSetElement>(
     first.map((value) => [valueKeyOf(value), { value, firstAddIndex: -1, earliestWitness: null }]),
   );
-  const shows = (element: ObservedSetElement, by: RecordedOperation): void => {
+  const recordWitness = (element: ObservedSetElement, by: RecordedOperation): void => {
     if (element.firstAddIndex >= 0 && by.end < (element.earliestWitness?.end ?? Infinity))
       element.earliestWitness = by;
   };
@@ -170,18 +180,18 @@ function ofSet(
     const { asked: value, call: firstAddIndex } = add;
     if (!elements.has(valueKeyOf(value)))
       elements.set(valueKeyOf(value), { value, firstAddIndex, earliestWitness: null });
-    shows(elements.get(valueKeyOf(value))!, add);
+    recordWitness(elements.get(valueKeyOf(value))!, add);
   }
   const unexpected: ConvergenceBreach[] = [];
   for (const read of reads) {
     for (const value of read.answered as readonly unknown[]) {
       const element = elements.get(valueKeyOf(value));
-      if (element && element.firstAddIndex < read.end) shows(element, read);
+      if (element && element.firstAddIndex < read.end) recordWitness(element, read);
       else unexpected.push({ kind: 'unexpected', read: read.index, source: null, value });
     }
   }
-  const staleReadBreaches = (those: Operations): ConvergenceBreach[] =>
-    those.flatMap(({ index: read, answered, call: began }) => {
+  const staleReadBreaches = (readsToCheck: Operations): ConvergenceBreach[] =>
+    readsToCheck.flatMap(({ index: read, answered, call: began }) => {
       const shown = new Set((answered as readonly unknown[]).map(valueKeyOf));
       for (const [name, { value, firstAddIndex, earliestWitness }] of elements) {
         const isKnown =
@@ -208,7 +218,7 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
   return sums.size > SUMS ? null : sums;
 }
 
-function ofCounter(first: number, adds: Operations, reads: Operations): ConvergenceFindings {
+function checkCounter(first: number, adds: Operations, reads: Operations): ConvergenceFindings {
   const unexpected: ConvergenceBreach[] = [];
   // A read may return the initial value plus any subset of the adds invoked so far. Track those sums.
   let low = first;
@@ -228,8 +238,8 @@ function ofCounter(first: number, adds: Operations, reads: Operations): Converge
       unexpected.push({ kind: 'unexpected', read, source: null, value: null });
     }
   }
-  const staleReadBreaches = (those: Operations): ConvergenceBreach[] =>
-    counterBreaches(first, adds, those).map(({ at: read, expected: value }) => {
+  const staleReadBreaches = (readsToCheck: Operations): ConvergenceBreach[] =>
+    counterBreaches(first, adds, readsToCheck).map(({ at: read, expected: value }) => {
       return { kind: 'diverged', read, source: null, value };
     });
   return { unexpected, staleReadBreaches };

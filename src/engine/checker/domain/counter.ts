@@ -9,7 +9,10 @@ import type { Breach, InvariantJudgement } from './invariant.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** Limit on the possible counter values tracked. Beyond it, reads are checked only against the min and max. */
+/**
+ * The maximum number of possible counter values to track. If there are more, a read is checked only
+ * against the lowest and the highest possible value.
+ */
 export const SUMS = 1000;
 
 export function judgeCounter(init: number, operations: Operations): InvariantJudgement<'counter'> {
@@ -54,8 +57,8 @@ function nearest(wanted: number, certain: number, perhaps: readonly number[]): n
     if (sums.has(wanted)) return wanted;
     for (const sum of Array.from(sums)) sums.add(sum + amount);
     if (sums.size <= SUMS) continue;
-    const low = perhaps.reduce((sum, each) => sum + Math.min(each, 0), certain);
-    const high = perhaps.reduce((sum, each) => sum + Math.max(each, 0), certain);
+    const low = perhaps.reduce((sum, addend) => sum + Math.min(addend, 0), certain);
+    const high = perhaps.reduce((sum, addend) => sum + Math.max(addend, 0), certain);
     return Math.min(Math.max(wanted, low), high);
   }
   return [...sums].reduce((a, b) => (Math.abs(b - wanted) < Math.abs(a - wanted) ? b : a));

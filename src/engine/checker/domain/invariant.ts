@@ -6,6 +6,7 @@ import { greatest } from 'd3-array';
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Verdict } from '../verdict.ts';
 
+/** One violation of an application invariant. */
 export interface Breach<Kind extends string> {
   readonly kind: Kind;
   /** The history index of the operation whose result shows that the invariant is broken. */
@@ -24,7 +25,10 @@ export interface InvariantJudgement<Kind extends string> {
   readonly checked: number;
   readonly breaches: number;
   readonly first: Breach<Kind> | null;
-  /** The breach with the largest gap between `found` and `expected`; the earliest one in a tie. */
+  /**
+   * The breach with the largest difference between `found` and `expected`. If several tie, it is
+   * the earliest of them.
+   */
   readonly worst: Breach<Kind> | null;
 }
 
@@ -33,18 +37,20 @@ export function invariant<Kind extends string>(
   checked: number,
   breaches: readonly Breach<Kind>[],
 ): InvariantJudgement<Kind> {
-  const off = ({ found, expected }: Breach<Kind>): number =>
+  const discrepancy = ({ found, expected }: Breach<Kind>): number =>
     Math.abs((found ?? 0) - (expected ?? 0));
   return {
     verdict: breaches.length > 0 ? 'violated' : checked > 0 ? 'ok' : 'unknown',
     checked,
     breaches: breaches.length,
     first: breaches[0] ?? null,
-    worst: greatest(breaches, (each) => off(each)) ?? null,
+    worst: greatest(breaches, (breach) => discrepancy(breach)) ?? null,
   };
 }
 
-/** Successful operations in completion order, excluding reads that returned null. */
+/**
+ * Returns the successful operations in order of completion, without the reads that returned null.
+ */
 export function successfulOperations(
   operations: readonly RecordedOperation[],
 ): readonly RecordedOperation[] {

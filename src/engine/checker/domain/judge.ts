@@ -1,3 +1,8 @@
+/**
+ * Checks application invariants, such as "no double booking" or "no lost queue item", on a
+ * simulated run (`judgeDomain`) or on an imported history (`judgeRecordedDomain`).
+ */
+
 import type { OperationRecord } from '../../history/history.ts';
 import { byKey, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded.ts';
@@ -14,7 +19,10 @@ import { judgeQueue } from './queue.ts';
 import type { QueueBreach } from './queue.ts';
 import { judgeBalances, judgeBookings, judgeSales } from './wallets.ts';
 
-/** Results by invariant. An invariant that does not apply to the history is absent. */
+/**
+ * The result for each application invariant. An invariant that does not apply to the history is
+ * absent.
+ */
 export interface DomainJudged {
   readonly bank?: InvariantJudgement<BankBreach>;
   readonly set?: SetJudged;
@@ -28,6 +36,10 @@ export interface DomainJudged {
 
 export type Scope = (record: OperationRecord) => boolean;
 
+/**
+ * Checks the operations of a simulated run for double bookings, overselling and negative balances.
+ * `scopes` can limit a check to some of the operations.
+ */
 export function judgeDomain(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
@@ -82,7 +94,7 @@ function judgeRecordedBookings(
     breaches += found.breaches;
     if (!found.first) continue;
     const { at, blame } = found.first;
-    firsts.push({ ...found.first, at: own[at]!.index, blame: blame.map((one) => own[one]!.index) });
+    firsts.push({ ...found.first, at: own[at]!.index, blame: blame.map((position) => own[position]!.index) });
   }
   firsts.sort((a, b) => operations[a.at]!.end - operations[b.at]!.end);
   return { ...invariant(checked, firsts), breaches };

@@ -12,7 +12,9 @@ import type { Breach, InvariantJudgement } from './invariant.ts';
 export type QueueBreach = 'unexpected' | 'duplicated' | 'lost';
 
 interface QueueItemHistory {
-  /** Enqueues of this item that may have taken effect. `isAcknowledged` is true for acknowledged ones. */
+  /**
+   * The enqueues of this item that may have taken effect, whether or not they were acknowledged.
+   */
   readonly enqueues: {
     readonly at: number;
     readonly isAcknowledged: boolean;
@@ -76,7 +78,7 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
         ({ isAcknowledged, endIndex }) => isAcknowledged && endIndex < emptyAt,
       );
       if (certain.length <= dequeues.length || ++lost <= open) continue;
-      const blame = certain.flatMap((each) => (each.at < 0 ? [] : [each.at])).slice(0, 1);
+      const blame = certain.flatMap((enqueue) => (enqueue.at < 0 ? [] : [enqueue.at])).slice(0, 1);
       breaches.push({ kind: 'lost', at: emptied, blame, ...rest });
     }
   }

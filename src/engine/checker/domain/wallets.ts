@@ -1,6 +1,6 @@
 /**
- * Invariants for a run's wallets, stocks and seats:
- * - double booking: two acknowledged updates of the same version
+ * Checks the wallets, stocks and seats of a run for three kinds of violation:
+ * - double booking: two acknowledged updates replaced the same version
  * - overselling: more was paid out than was ever available
  * - negative: a client saw a balance below zero
  */
@@ -9,11 +9,11 @@ import type { Key } from '../../model.ts';
 import { invariant } from './invariant.ts';
 import type { Breach, InvariantJudgement } from './invariant.ts';
 
-type Placed = OperationRecord & { readonly at: number };
+type IndexedRecord = OperationRecord & { readonly at: number };
 
-function answeredOf(records: readonly OperationRecord[]): readonly Placed[] {
+function answeredOf(records: readonly OperationRecord[]): readonly IndexedRecord[] {
   return records
-    .map((record, at): Placed => ({ ...record, at }))
+    .map((record, at): IndexedRecord => ({ ...record, at }))
     .filter(({ outcome }) => outcome === 'ok' || outcome === 'declined')
     .toSorted((a, b) => a.finishedIndex - b.finishedIndex);
 }
@@ -60,7 +60,7 @@ export function judgeSales(
   );
   const breaches: Breach<'overselling'>[] = [];
   let checked = 0;
-  for (const { record, at, isCompletion } of momentsOf(records)) {
+  for (const { record, at, isCompletion } of eventsInOrder(records)) {
     const { op, service, outcome } = record;
     const name = `${service}/${op.key}`;
     if (op.f !== 'update' || op.change.kind === 'act') continue;
@@ -101,7 +101,7 @@ interface InvocationOrCompletion {
   readonly isCompletion: boolean;
 }
 
-function momentsOf(records: readonly OperationRecord[]): readonly InvocationOrCompletion[] {
+function eventsInOrder(records: readonly OperationRecord[]): readonly InvocationOrCompletion[] {
   const moments: InvocationOrCompletion[] = [];
   records.forEach((record, at) => {
     moments[record.invokedIndex] = { record, at, isCompletion: false };

@@ -1,13 +1,20 @@
-/** Adapts a data type's sequential specification to the linearizability search by numbering its states and actions. */
+/**
+ * Adapts the sequential specification of a data type, such as a set or a queue, to the `Machine`
+ * interface of the linearizability search. Each distinct state and each distinct operation
+ * ("action") gets an integer id, and the transitions between states are memoized.
+ */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { SequentialSpec } from './collections.ts';
 import { IMPOSSIBLE, ValueInterner } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
-/** Estimated memory cost of storing a state, in characters, on top of the length of its JSON. */
-const MORE_CHARACTERS = 400;
+/**
+ * The estimated memory overhead of a stored state, in characters. It is added to the length of the
+ * state's JSON.
+ */
+const STATE_OVERHEAD_CHARACTERS = 400;
 /** Storing this many characters of state counts as one search step, so the step limit also limits memory use. */
-const CHARACTERS_A_STEP = 100;
+const CHARACTERS_PER_STEP = 100;
 
 export class CollectionMachine<State> implements Machine {
   readonly initialState = 0;
@@ -16,18 +23,23 @@ export class CollectionMachine<State> implements Machine {
   private readonly specification: SequentialSpec<State>;
   private readonly states: State[];
   private readonly stateIds = new ValueInterner();
-  /** The distinct operations. Those with equal arguments and results share one entry. */
+  /**
+   * The distinct operations, indexed by action id. Operations with equal arguments and results
+   * share one entry.
+   */
   private readonly operations: RecordedOperation[] = [];
   private readonly requiredValuesById: unknown[] = [];
   private readonly requiredValueIds = new ValueInterner();
-  /** Memoized results of `step` and `requiredValues`, by state and action. */
+  /**
+   * The memoized results of `step` and of `requiredValues`, indexed by state and then by action.
+   */
   private readonly transitions: Map<number, number>[] = [new Map()];
   private readonly requiredValuesByState: Map<number, readonly number[]>[] = [new Map()];
 
-  constructor(object: SequentialSpec<State>, operations: readonly RecordedOperation[]) {
-    this.specification = object;
-    this.states = [object.initialState];
-    this.stateIds.idOf(JSON.stringify(object.initialState));
+  constructor(specification: SequentialSpec<State>, operations: readonly RecordedOperation[]) {
+    this.specification = specification;
+    this.states = [specification.initialState];
+    this.stateIds.idOf(JSON.stringify(specification.initialState));
     const actions = new ValueInterner();
     this.tasks = operations
       .filter((operation) => operation.type !== 'fail' && !this.isUnansweredRead(operation))
@@ -39,13 +51,13 @@ export class CollectionMachine<State> implements Machine {
           actionId,
           invokeIndex,
           completeIndex,
-          expiryIndex: completeIndex === Infinity ? object.expiryIndex?.(operation) : completeIndex,
+          expiryIndex: completeIndex === Infinity ? specification.expiryIndex?.(operation) : completeIndex,
         };
       });
   }
 
   get memoryCost(): number {
-    return Math.floor(this.storedCharacters / CHARACTERS_A_STEP);
+    return Math.floor(this.storedCharacters / CHARACTERS_PER_STEP);
   }
 
   step(state: number, action: number): number {
@@ -55,7 +67,7 @@ export class CollectionMachine<State> implements Machine {
     const text = JSON.stringify(after);
     const nextState = after === undefined ? IMPOSSIBLE : this.stateIds.idOf(text);
     if (nextState === this.states.length) {
-      this.storedCharacters += text.length + MORE_CHARACTERS;
+      this.storedCharacters += text.length + STATE_OVERHEAD_CHARACTERS;
       this.states.push(after!);
       this.transitions.push(new Map());
       this.requiredValuesByState.push(new Map());

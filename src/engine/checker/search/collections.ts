@@ -1,6 +1,7 @@
 /**
- * Sequential specifications of collections. Two states count as equal if they differ only in values that no operation
- * observed.
+ * Sequential specifications of collections, for the linearizability search. A specification defines
+ * how a data type behaves when its operations run one at a time. To keep the search small, two
+ * states count as equal if they differ only in values that no operation observed.
  */
 import { bisectLeft } from 'd3-array';
 import { firstUnder } from '../../history/recorded.ts';
@@ -8,13 +9,25 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 
 export interface SequentialSpec<State> {
   readonly initialState: State;
-  /** The state after `operation`, or undefined if its result is impossible. An unknown outcome allows any result. */
+  /**
+   * Returns the state after `operation`, or undefined if the operation's result is impossible in
+   * `state`. An operation with an unknown outcome may have had any result.
+   */
   apply(state: State, operation: RecordedOperation): State | undefined;
   isReadOnly(operation: RecordedOperation): boolean;
-  /** A pruning hint for the search: the values that must be written before `operation` is legal in `state`. */
+  /**
+   * Returns the values that must be written before `operation` becomes legal in `state`. The search
+   * uses this only for pruning.
+   */
   requiredValues?(state: State, operation: RecordedOperation): readonly unknown[];
+  /**
+   * Returns true if `operation` writes `want`, which is one of the values from `requiredValues`.
+   */
   writesValue?(operation: RecordedOperation, want: unknown): boolean;
-  /** For an operation of unknown outcome, the event index after which it has no visible effect. Prunes the search. */
+  /**
+   * For an operation with an unknown outcome, returns the event index after which its effect can no
+   * longer be observed. The search uses this only for pruning.
+   */
   expiryIndex?(operation: RecordedOperation): number;
 }
 
@@ -26,8 +39,8 @@ const same = (a: unknown, b: unknown): boolean =>
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
 /**
- * The sequential specification of a string with get, put and append. A string that is not a prefix of any read's result
- * can never be observed, so all such strings share one state, null.
+ * Returns the sequential specification of a string with get, put and append. A string that is not a
+ * prefix of any read's result can never be observed, so all such strings share one state, null.
  */
 export function appendable(init: unknown, operations: Operations): SequentialSpec<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';
@@ -35,7 +48,7 @@ export function appendable(init: unknown, operations: Operations): SequentialSpe
     .filter((operation) => isGet(operation) && operation.type === 'ok')
     .map(({ answered }) => answered as string)
     .sort();
-  const leadsOn = (text: string): boolean =>
+  const isPrefixOfAnswer = (text: string): boolean =>
     answers[bisectLeft(answers, text)]?.startsWith(text) === true;
   return {
     initialState: init as string,
@@ -44,7 +57,7 @@ export function appendable(init: unknown, operations: Operations): SequentialSpe
       if (f === 'get') return state === answered ? state : undefined;
       if (f === 'append' && state === null) return null;
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
-      return leadsOn(text) ? text : null;
+      return isPrefixOfAnswer(text) ? text : null;
     },
     // Appends only extend the string. So if `state` is not a prefix of the read's result, a `put` must come first.
     requiredValues: (state, { answered }) =>
@@ -54,7 +67,10 @@ export function appendable(init: unknown, operations: Operations): SequentialSpe
   };
 }
 
-/** A FIFO queue. A dequeue that returned null found the queue empty. */
+/**
+ * Returns the sequential specification of a FIFO queue. A dequeue that returned null found the
+ * queue empty.
+ */
 export function queue(init: unknown): SequentialSpec<readonly unknown[]> {
   return {
     initialState: init as readonly unknown[],
@@ -67,10 +83,16 @@ export function queue(init: unknown): SequentialSpec<readonly unknown[]> {
   };
 }
 
-/** A marker in the queue's state: a dequeue had an unknown outcome, so any one item may be gone. */
+/**
+ * A marker in the state of an unordered queue. It records that a dequeue had an unknown outcome, so
+ * any one item may be gone.
+ */
 const TAKEN = '';
 
-/** An unordered queue: `dequeue` returns any item, `drain` returns all. */
+/**
+ * Returns the sequential specification of an unordered queue, in which `dequeue` returns any one
+ * item and `drain` returns all items.
+ */
 export function bag(init: unknown): SequentialSpec<readonly string[]> {
   const text = (item: unknown): string => JSON.stringify(item);
   const without = (state: readonly string[], items: readonly unknown[]) =>
@@ -79,8 +101,8 @@ export function bag(init: unknown): SequentialSpec<readonly string[]> {
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
   /**
-   * Applies a dequeue that found the queue empty. Returns undefined (impossible) unless earlier dequeues of unknown
-   * outcome (`TAKEN`) could have emptied it.
+   * Applies a dequeue that found the queue empty. Returns undefined, meaning impossible, unless
+   * earlier dequeues with an unknown outcome (the `TAKEN` markers) could have emptied the queue.
    */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;
@@ -100,7 +122,10 @@ export function bag(init: unknown): SequentialSpec<readonly string[]> {
   };
 }
 
-/** The sequential specification of a set. Its state is the sorted list of its members, each as JSON. */
+/**
+ * Returns the sequential specification of a set. Its state is the sorted list of its members, each
+ * as JSON.
+ */
 export function sequentialSet(init: unknown): SequentialSpec<readonly string[]> {
   const texts = (members: unknown): string[] =>
     (members as readonly unknown[]).map((member) => JSON.stringify(member)).sort();
@@ -136,8 +161,8 @@ export function sequentialCounter(init: unknown): SequentialSpec<number> {
 }
 
 /**
- * Sequential specification of a bank without overdrafts. If the initial balances are unknown, the state is null until
- * the first read.
+ * Returns the sequential specification of a bank without overdrafts. If the initial balances are
+ * unknown, the state is null until the first read.
  */
 export function bank(init: unknown, operations: Operations): SequentialSpec<Table | null> {
   const answers =
@@ -168,8 +193,8 @@ interface Step {
 }
 
 /**
- * The sequential model of transactions on several registers. A read of null is ignored, unless `isNilSeen` is set: then
- * null means that the register was never written.
+ * Returns the sequential specification of transactions on several registers. A read of null is
+ * ignored unless `isNilSeen` is set, in which case null means that the register was never written.
  */
 export function multiRegister(
   init: unknown,
@@ -179,11 +204,11 @@ export function multiRegister(
   const steps = new Map(operations.map((operation) => [operation, stepsOf(operation, isNilSeen)]));
   const name = ({ key, value }: Step): string => JSON.stringify([key, value]);
   const returned = new Set(
-    [...steps.values()].flatMap((each) => each.filter(({ isReadStep }) => isReadStep).map(name)),
+    [...steps.values()].flatMap((operationSteps) => operationSteps.filter(({ isReadStep }) => isReadStep).map(name)),
   );
   const lastRead = new Map<string, number>();
-  for (const [{ end }, each] of steps) {
-    for (const { isReadStep, key } of each)
+  for (const [{ end }, operationSteps] of steps) {
+    for (const { isReadStep, key } of operationSteps)
       if (isReadStep) lastRead.set(key, Math.max(end, readUntil(key)));
   }
   function readUntil(key: string): number {

@@ -1,31 +1,45 @@
 /**
- * The search's memo of visited configurations (Lowe 2017). A configuration is the set of operations linearized so far,
- * plus the resulting state.
+ * Records which configurations the linearizability search has visited, so that it explores none of
+ * them twice (Lowe 2017). A configuration is the set of operations that are linearized so far,
+ * together with the resulting state. The records are kept in a hash table that is packed into typed
+ * arrays.
  */
 
-/** Maximum size of the memo, in integers. Once it is full, the search stays correct but slows down. */
-const MOST = 2 ** 25;
-const HEADER = 3;
+/**
+ * The maximum size of the table, in integers. Once the table is full, the search stays correct but
+ * slows down.
+ */
+const MAX_TABLE_LENGTH = 2 ** 25;
+const HEADER_LENGTH = 3;
 
 export class Configurations {
-  /** Offset of each bucket's newest entry; 0 if the bucket is empty. */
+  /**
+   * For each bucket, the offset of its newest entry in `packedEntries`, or 0 if the bucket is
+   * empty.
+   */
   private buckets = new Int32Array(64);
   /**
-   * The hash table's entries, packed one after another. Layout of an entry: offset of the next entry in its bucket,
-   * hash, `same.length`, then the contents of `same` and `spent` (the arguments of `add`).
+   * The entries of the hash table, packed one after another. An entry consists of the offset of the
+   * next entry in its bucket, the hash, the length of the key, the key itself, and the
+   * `usedPerGroup` counts (see `add`).
    */
   private packedEntries = new Int32Array(1024);
-  /** Counts comparisons with stored configurations, the main cost when many operations have unknown outcomes. */
+  /**
+   * The number of comparisons with stored configurations so far. They are the main cost of the
+   * search when many operations have unknown outcomes.
+   */
   comparisonCount = 0;
   private usedLength = 1;
   private count = 0;
 
   /**
-   * Records a visit to the search configuration `same`. `spent` counts the unknown-outcome operations used so far, by
-   * group. Returns false (prune) if `same` was already reached without using more from any group.
+   * Records a visit to the configuration `key`. `usedPerGroup` says how many operations the search
+   * has used so far from each group of identical operations with an unknown outcome. Returns false
+   * if `key` was already reached without using more from any group, in which case the search can
+   * prune this branch.
    */
-  add(same: readonly number[], spent: readonly number[]): boolean {
-    const hash = hashOf(same);
+  add(key: readonly number[], usedPerGroup: readonly number[]): boolean {
+    const hash = hashOf(key);
     const { packedEntries } = this;
     for (
       let at = this.buckets[hash & (this.buckets.length - 1)]!;
@@ -33,23 +47,23 @@ export class Configurations {
       at = packedEntries[at]!
     ) {
       this.comparisonCount++;
-      if (packedEntries[at + 1] === hash && this.subsumes(at, same, spent)) return false;
+      if (packedEntries[at + 1] === hash && this.subsumes(at, key, usedPerGroup)) return false;
     }
-    if (this.usedLength < MOST) this.insert(hash, same, spent);
+    if (this.usedLength < MAX_TABLE_LENGTH) this.insert(hash, key, usedPerGroup);
     return true;
   }
 
-  private subsumes(at: number, same: readonly number[], spent: readonly number[]): boolean {
+  private subsumes(at: number, key: readonly number[], usedPerGroup: readonly number[]): boolean {
     const { packedEntries } = this;
-    if (packedEntries[at + 2] !== same.length) return false;
-    let from = at + HEADER;
-    for (const each of same) if (packedEntries[from++] !== each) return false;
-    for (const each of spent) if (packedEntries[from++]! > each) return false;
+    if (packedEntries[at + 2] !== key.length) return false;
+    let from = at + HEADER_LENGTH;
+    for (const part of key) if (packedEntries[from++] !== part) return false;
+    for (const used of usedPerGroup) if (packedEntries[from++]! > used) return false;
     return true;
   }
 
-  private insert(hash: number, same: readonly number[], spent: readonly number[]): void {
-    const size = HEADER + same.length + spent.length;
+  private insert(hash: number, key: readonly number[], usedPerGroup: readonly number[]): void {
+    const size = HEADER_LENGTH + key.length + usedPerGroup.length;
     if (this.usedLength + size > this.packedEntries.length) {
       const larger = new Int32Array(2 * this.packedEntries.length + size);
       larger.set(this.packedEntries);
@@ -60,9 +74,9 @@ export class Configurations {
     const bucket = hash & (this.buckets.length - 1);
     this.packedEntries[at] = this.buckets[bucket]!;
     this.packedEntries[at + 1] = hash;
-    this.packedEntries[at + 2] = same.length;
-    this.packedEntries.set(same, at + HEADER);
-    this.packedEntries.set(spent, at + HEADER + same.length);
+    this.packedEntries[at + 2] = key.length;
+    this.packedEntries.set(key, at + HEADER_LENGTH);
+    this.packedEntries.set(usedPerGroup, at + HEADER_LENGTH + key.length);
     this.buckets[bucket] = at;
     this.usedLength += size;
   }

@@ -1,6 +1,10 @@
 /**
- * Explains why a small history is not linearizable, by finding a cycle in the order that its operations must have. The
- * order follows from real time and from which write each read saw.
+ * Explains why a small history is not linearizable, by finding a cycle among the constraints on the
+ * order of its operations.
+ *
+ * The first constraints come from real time, and from the rule that a write precedes the reads that
+ * saw its value. More constraints are then inferred from the rule that no other write may come
+ * between a write and its read. This repeats until a cycle appears or nothing new can be inferred.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { JudgedEdge } from '../judgement.ts';
@@ -8,7 +12,10 @@ import { accessesOf, initialUnder, isSameRecordedValue } from './sources.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** Operation `reader` read the value of `key` written by operation `writer` (null: the initial value). */
+/**
+ * Records that the operation `reader` read the value of `key` that the operation `writer` wrote.
+ * `writer` is null for the initial value.
+ */
 interface ReadFromEdge {
   readonly reader: number;
   readonly key: string;
@@ -23,8 +30,11 @@ interface Write {
   readonly completeIndex: number;
 }
 
-/** Skip the cycle search above this many operations, because a longer cycle would be unreadable. */
-const MOST = 40;
+/**
+ * The maximum number of operations among which a cycle is searched, because a longer cycle would be
+ * unreadable.
+ */
+const MAX_OPERATIONS = 40;
 
 /**
  * Finds a cycle of "must come before" constraints among the operations, which proves a violation. Returns no edges if a
@@ -66,7 +76,7 @@ export function orderingCycleOf(
 
 /** Finds an ordering cycle among string appends and gets. Gives up on a `put`, which could erase appended text. */
 function cycleOfAppends(operations: Operations, blame: number): readonly JudgedEdge[] {
-  if (operations.length > MOST || operations.some(({ f }) => f === 'put')) return [];
+  if (operations.length > MAX_OPERATIONS || operations.some(({ f }) => f === 'put')) return [];
   const appends = operations.filter(({ f }) => f === 'append');
   const order = new PrecedenceGraph(operations);
   for (const { f, index: reader, answered } of operations) {
@@ -80,15 +90,17 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // Give up if the matched appends do not add up to the string read: it is unclear which ones the read saw.
+    // Give up if the lengths of the matched appends do not add up to the length of the string read,
+    // because it is then unclear which appends the read saw.
     if (unexplained !== 0) return [];
   }
   return order.shortestCycle(blame) ?? [];
 }
 
 /**
- * Orders the write `other` relative to a read of the same key. It must precede the write that the read saw, or else
- * follow the read. If one of these is ruled out, adds an edge for the alternative.
+ * Orders the write `other` relative to a read of the same key. `other` must either precede the
+ * write that the read saw, or follow the read. If one of these two options is ruled out, this adds
+ * an edge for the remaining option.
  */
 function inferOverwrite(
   order: PrecedenceGraph,
@@ -104,7 +116,7 @@ function inferOverwrite(
 }
 
 function writesIn(model: RecordedModel, operations: Operations): readonly Write[] | null {
-  if (operations.length > MOST) return null;
+  if (operations.length > MAX_OPERATIONS) return null;
   const writes: Write[] = [];
   for (const operation of operations) {
     const accesses = accessesOf(model, operation);
@@ -125,8 +137,8 @@ function writesIn(model: RecordedModel, operations: Operations): readonly Write[
 }
 
 /**
- * Matches each read to the write that it saw. Null if a match is ambiguous, or if some operation is not known to have
- * taken effect.
+ * Matches each read to the write that it saw. Returns null if a match is ambiguous, or if some
+ * operation is not known to have taken effect.
  */
 function observationsIn(
   model: RecordedModel,

@@ -1,3 +1,13 @@
+/**
+ * Builds the counterexample (`Witness`) for a history that is not linearizable: a minimal set of
+ * operations, the operation to blame, and the results that would have been valid for that
+ * operation.
+ *
+ * This takes many linearizability checks of modified histories. The code is a generator that yields
+ * each of those histories to its caller, so that the caller can run the checks in slices and within
+ * its budget.
+ */
+
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { Witness } from '../judgement.ts';
 import { orderingCycleOf } from './cycle.ts';
@@ -16,8 +26,8 @@ type Operations = readonly RecordedOperation[];
 export type LinearizabilityQueries<Result> = Generator<Operations, Result, boolean>;
 
 /**
- * Finds a minimal non-linearizable subset of `known`. The last event in `known` must be the first that breaks
- * linearizability.
+ * Finds a minimal non-linearizable subset of the operations in `known`. The last event in `known`
+ * must be the first event that breaks linearizability.
  */
 export function* explain(
   model: RecordedModel,
@@ -34,12 +44,12 @@ export function* explain(
   );
   const part = yield* smallest(whole);
   const members = part.operationIndexes.map((at) => known[at]!);
-  const blamed = toBlame(members);
+  const blamed = operationToBlame(members);
   const fine: unknown[] = [];
   for (const answered of candidateResults(model, init, known, blamed)) {
     if (isSameRecordedValue(answered, blamed.answered)) continue;
     const other = { ...blamed, answered };
-    if (yield known.map((each) => (each === blamed ? other : each))) fine.push(answered);
+    if (yield known.map((operation) => (operation === blamed ? other : operation))) fine.push(answered);
   }
   return {
     operations: members.map(({ index }) => index),
@@ -49,13 +59,13 @@ export function* explain(
   };
 }
 
-const ANSWERED: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'txn', 'update']);
+const RETURNS_VALUE: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'txn', 'update']);
 
-function toBlame(members: Operations): RecordedOperation {
-  const answeredOperations = members.filter(({ f, type }) => type === 'ok' && ANSWERED.has(f));
+function operationToBlame(members: Operations): RecordedOperation {
+  const answeredOperations = members.filter(({ f, type }) => type === 'ok' && RETURNS_VALUE.has(f));
   const done = members.filter(({ end }) => end !== Infinity);
-  return (answeredOperations.length > 0 ? answeredOperations : done).reduce((last, each) =>
-    each.end > last.end ? each : last,
+  return (answeredOperations.length > 0 ? answeredOperations : done).reduce((last, operation) =>
+    operation.end > last.end ? operation : last,
   );
 }
 
@@ -72,10 +82,10 @@ function candidateResults(
     return distinct([null, ...first, ...known.map(({ asked }) => asked)]);
   }
   if (f === 'get') {
-    const before = known.filter((each) => each.call < end);
-    const got = before.filter((each) => each.f === 'get' && each.type === 'ok');
-    const put = before.filter((each) => each.f === 'put');
-    const append = before.filter((each) => each.f === 'append');
+    const before = known.filter((other) => other.call < end);
+    const got = before.filter((other) => other.f === 'get' && other.type === 'ok');
+    const put = before.filter((other) => other.f === 'put');
+    const append = before.filter((other) => other.f === 'append');
     return distinct([
       init,
       ...put.map(({ asked }) => asked),
@@ -85,7 +95,7 @@ function candidateResults(
     ]);
   }
   if ((f !== 'read' && f !== 'update') || (model === 'bank' && init === null)) return [];
-  const accesses = known.map((each) => accessesOf(model, each) ?? []);
+  const accesses = known.map((other) => accessesOf(model, other) ?? []);
   const values = visibleWrites(valueWritesOf(known, accesses), operation)
     .filter(({ at }) => known[at] !== operation)
     .map(({ value }) => value);

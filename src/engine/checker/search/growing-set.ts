@@ -1,14 +1,15 @@
 /**
- * Checks linearizability of a grow-only set with unique adds, about as fast as a sort. Sorting the reads by the size of
- * the set they saw orders all operations, and that order must agree with real time.
+ * Checks the linearizability of a grow-only set in which each element is added only once. No search
+ * is needed, so this is about as fast as a sort: sorting the reads by the size of the set that they
+ * saw puts all operations in order, and that order must agree with real time.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 /**
- * A fast linearizability check for a grow-only set. Returns null if the history has a removal or a duplicate add; the
- * caller must then use the general search.
+ * Returns a fast linearizability check for a grow-only set. Returns null if the history has a
+ * removal or a duplicate add, in which case the caller must use the general search.
  */
 export function growingSet(
   init: unknown,
@@ -44,8 +45,8 @@ function hasOrder(
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // `begun` is the earliest point at which this read can be linearized. It must follow all reads of smaller sets;
-    // reads of the same set may come in any order.
+    // `begun` is the earliest point at which this read can be linearized. The read must follow all
+    // reads of smaller sets, but reads of the same set may come in any order.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

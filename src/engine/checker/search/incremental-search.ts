@@ -1,9 +1,12 @@
-/** A search for a linearization that runs in resumable slices. */
+/**
+ * A search for a linearization that can be paused and resumed, so that it can run a limited number
+ * of steps at a time.
+ */
 export interface IncrementalSearch {
   readonly steps: number;
   /**
-   * After a failed search, the event that breaks linearizability is probably between `furthestEventIndex` and
-   * `failureUpperBound`.
+   * `furthestEventIndex` and `failureUpperBound` locate a failure. After a failed search, the event
+   * that breaks linearizability is probably between these two indices.
    */
   readonly furthestEventIndex: number;
   readonly failureUpperBound: number;
@@ -11,8 +14,8 @@ export interface IncrementalSearch {
   run(steps: number): boolean | null;
 }
 
-/** A check that needs no search is charged one step of the search budget per this many operations. */
-const OPERATIONS_A_STEP = 100;
+/** A check that needs no search uses up one step of the search budget for this many operations. */
+const OPERATIONS_PER_STEP = 100;
 
 /** Wraps a fast check that needs no search as an `IncrementalSearch` that finishes in one call. */
 export class DirectCheck implements IncrementalSearch {
@@ -28,7 +31,7 @@ export class DirectCheck implements IncrementalSearch {
   }
 
   run(): boolean {
-    this.steps = Math.ceil(this.operations / OPERATIONS_A_STEP);
+    this.steps = Math.ceil(this.operations / OPERATIONS_PER_STEP);
     return this.hasOrder();
   }
 }

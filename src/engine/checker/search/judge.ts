@@ -1,4 +1,13 @@
-/** The offline linearizability check. It runs incrementally, so that callers can report progress or stop. */
+/**
+ * The offline linearizability checker, which takes a complete history. It runs incrementally, so
+ * that callers can report progress or stop it.
+ *
+ * The history is split into independent objects, such as keys. The objects are searched in turns of
+ * growing length, so that one hard object cannot use up the whole step budget. When an object turns
+ * out not to be linearizable, a binary search finds its first violating event, and the remaining
+ * objects are then checked only up to that event. Finally, the earliest violation is shrunk to a
+ * minimal counterexample.
+ */
 import type { RecordedHistory } from '../../history/recorded.ts';
 import type { Judgement, Witness } from '../judgement.ts';
 import type { Verdict } from '../verdict.ts';
@@ -8,24 +17,31 @@ import type { JudgedObject } from './objects.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 export interface JudgeOptions {
-  /** Number of search states to explore before giving up with "unknown". */
+  /** The number of search steps after which the checker gives up with the verdict "unknown". */
   readonly maxSteps?: number;
   /** Whether to compute a minimal counterexample for a violation. Defaults to true. */
   readonly explained?: boolean;
-  /** Called periodically with the fraction of the history checked, 0 to 1. */
+  /**
+   * A callback that is called periodically with the fraction of the history checked so far, from 0
+   * to 1.
+   */
   readonly progress?: (share: number) => void;
 }
 
 const MAX_STEPS = 4_000_000;
-/** Step budget for minimising a counterexample. Only counterexamples with hundreds of operations exceed it. */
-const MOST_TO_EXPLAIN = 100_000;
 /**
- * The search takes turns among a history's independent objects, such as keys. Each gets this many steps in the first
- * round, and `LONGER` times more in each later round.
+ * The step budget for minimising a counterexample. Only counterexamples with hundreds of operations
+ * exceed it.
  */
-const FIRST_TURN = 2000;
-const LONGER = 4;
-const SLICE = 20_000;
+const MAX_EXPLAIN_STEPS = 100_000;
+/**
+ * The search takes turns among a history's independent objects, such as keys. Each object gets this
+ * many steps in the first round, and the number is multiplied by `TURN_GROWTH` for each later
+ * round.
+ */
+const FIRST_TURN_STEPS = 2000;
+const TURN_GROWTH = 4;
+const STEPS_PER_PROGRESS_REPORT = 20_000;
 
 interface PendingObject {
   readonly object: JudgedObject;
@@ -33,7 +49,7 @@ interface PendingObject {
 }
 
 export class LinearizabilityJudge {
-  /** Fraction of the operations linearized so far. Never decreases. */
+  /** The fraction of the operations that are linearized so far. It never decreases. */
   share = 0;
   private readonly history: RecordedHistory;
   private readonly options: JudgeOptions;
@@ -93,7 +109,7 @@ export class LinearizabilityJudge {
     let culprit: JudgedObject | null = null;
     let bad: number | null = null;
     let pendingObjects = this.objects.map((object): PendingObject => ({ object, search: null }));
-    for (let turn = FIRST_TURN; pendingObjects.length > 0; turn *= LONGER) {
+    for (let turn = FIRST_TURN_STEPS; pendingObjects.length > 0; turn *= TURN_GROWTH) {
       const left: PendingObject[] = [];
       for (const [at, pending] of pendingObjects.entries()) {
         const { object } = pending;
@@ -121,8 +137,8 @@ export class LinearizabilityJudge {
   }
 
   /**
-   * Binary-searches for the first event that makes the history of `object` non-linearizable. The lower bound and the
-   * first guess come from `failed`, the search that found no linearization.
+   * Finds the first event that makes the history of `object` non-linearizable, by binary search.
+   * The lower bound and the first guess come from `failed`, the search that found no linearization.
    */
   private *findFirstViolation(
     object: JudgedObject,
@@ -152,7 +168,7 @@ export class LinearizabilityJudge {
     const init = initialStateOf(this.history, object);
     const explaining = explain(model, init, operationsUntil(object, this.firstViolationIndex!));
     let query = explaining.next();
-    const enough = this.steps + MOST_TO_EXPLAIN;
+    const enough = this.steps + MAX_EXPLAIN_STEPS;
     while (!query.done) {
       if (this.steps > enough) return;
       const search = searchFor(model, init, query.value);
@@ -186,6 +202,6 @@ export class LinearizabilityJudge {
 
 export function judgeLinearizable(history: RecordedHistory, options: JudgeOptions = {}): Judgement {
   const judge = new LinearizabilityJudge(history, options);
-  while (!judge.run(SLICE)) options.progress?.(judge.share);
+  while (!judge.run(STEPS_PER_PROGRESS_REPORT)) options.progress?.(judge.share);
   return judge.judgement;
 }

@@ -1,9 +1,10 @@
 /**
- * A sequential object as a state machine for the linearizability search, with numbered states and actions. Operations
- * with the same arguments and result are the same action.
+ * Defines how the linearizability search sees a data type: as a state machine whose states and
+ * actions have integer ids. Operations with the same arguments and the same result count as the
+ * same action.
  */
 
-/** Returned in place of the next state when an action cannot be applied. */
+/** The value that `step` returns instead of a state when the action cannot be applied. */
 export const IMPOSSIBLE = -1;
 
 export interface Machine {
@@ -12,17 +13,27 @@ export interface Machine {
   readonly memoryCost: number;
   step(state: number, action: number): number;
   isReadOnly(action: number): boolean;
-  /** Values that must be written before `action` can apply in `state`. Only for pruning, so may be incomplete. */
+  /**
+   * Returns the values that must be written before `action` can apply in `state`. The search uses
+   * them only for pruning, so the list may be incomplete.
+   */
   requiredValues(state: number, action: number): readonly number[];
   writesValue(action: number, want: number): boolean;
 }
 
+/** An operation that the search must place in the linearization. */
 export interface SearchTask {
   readonly actionId: number;
-  /** Event indices between which the operation took effect. `completeIndex` is Infinity if the outcome is unknown. */
+  /**
+   * The operation took effect between the event indices `invokeIndex` and `completeIndex`.
+   * `completeIndex` is Infinity if the outcome is unknown.
+   */
   readonly invokeIndex: number;
   readonly completeIndex: number;
-  /** For an operation of unknown outcome: the event index after which its effect cannot be observed. */
+  /**
+   * For an operation with an unknown outcome, the event index after which its effect can no longer
+   * be observed.
+   */
   readonly expiryIndex?: number | undefined;
 }
 

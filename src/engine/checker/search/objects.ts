@@ -1,3 +1,8 @@
+/**
+ * Splits a history into independent objects, such as the keys of a store, and picks the fastest
+ * linearizability check that applies to each object.
+ */
+
 import { byKey, operationsOf, firstUnder } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { unitsOf } from './reads-from.ts';
@@ -22,10 +27,14 @@ import { SerialOrder } from './serial-order.ts';
 import { uniqueQueue } from './unique-queue.ts';
 import { hasUniqueValues, uniqueValues } from './unique.ts';
 
+/** The operations on one independent object, such as one key. */
 export type JudgedObject = readonly RecordedOperation[];
 
-/** Models whose initial state (`init`) is used as a whole. For the others, `init` has one value per key. */
-const WHOLE: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
+/**
+ * The models whose initial state (`init`) is used as a whole. For all other models, `init` has one
+ * value per key.
+ */
+const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
 
 /** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
 export function objectsOf({ model, events }: RecordedHistory): readonly JudgedObject[] {
@@ -38,10 +47,13 @@ export function initialStateOf(
   { model, init }: RecordedHistory,
   [operation]: JudgedObject,
 ): unknown {
-  return WHOLE.has(model) ? init : firstUnder(init, operation!.key);
+  return WHOLE_STATE_MODELS.has(model) ? init : firstUnder(init, operation!.key);
 }
 
-/** The history as of event `until`. Operations not yet completed get an unknown outcome, even if they fail later. */
+/**
+ * Returns the object's history as it was known at event `until`. Operations that had not completed
+ * by then get an unknown outcome, even if they fail later.
+ */
 export function operationsUntil(object: JudgedObject, until: number): JudgedObject {
   const known: RecordedOperation[] = [];
   for (const operation of object) {
@@ -70,7 +82,9 @@ export function searchFor(
   return new LinearizationSearch(machine, machine.tasks);
 }
 
-/** A fast check for histories with unique values, or null if the general search is needed. */
+/**
+ * Returns a fast check for a history with unique values, or null if the general search is needed.
+ */
 function fastCheckFor(
   model: RecordedModel,
   init: unknown,

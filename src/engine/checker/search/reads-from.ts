@@ -1,3 +1,8 @@
+/**
+ * Prepares transactions for the search for a serial order (serial-order.ts), by matching each read
+ * to the transaction that wrote its value.
+ */
+
 import { firstUnder } from '../../history/recorded.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
@@ -5,8 +10,9 @@ import type { RecordedTransaction } from '../steps.ts';
 /** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The transaction took effect between the event indices `invokeIndex` and `completeIndex`. `completeIndex` is the
-   * earliest completion of this transaction or of any that read its writes.
+   * The transaction took effect between the event indices `invokeIndex` and `completeIndex`.
+   * `completeIndex` is the earliest completion of this transaction or of any transaction that read
+   * its writes.
    */
   invokeIndex: number;
   completeIndex: number;
@@ -18,8 +24,9 @@ export interface SerialUnit {
 }
 
 /**
- * Lists the transactions that took effect, in session order. Returns `ambiguous` if a read has several possible
- * writers, `impossible` if it has none or a transaction contradicts itself.
+ * Converts the transactions that took effect to `SerialUnit`s, in session order. Returns
+ * `ambiguous` if a read has several possible writers. Returns `impossible` if a read has no
+ * possible writer, or if a transaction contradicts itself.
  */
 export function unitsOf(
   transactions: readonly RecordedTransaction[],
@@ -77,9 +84,10 @@ export function unitsOf(
 }
 
 /**
- * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019). Each transaction is split into a read
- * step and a later write step. Between the two, it locks the keys that it will write. With `isOrdered`, the steps
- * keep their session's order, and a snapshot may be taken at any time during its transaction.
+ * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019). Each transaction is
+ * split into a read step (its snapshot) and a later write step (its commit). Between the two steps,
+ * the transaction locks the keys that it will write. If `isOrdered` is set, the steps keep the
+ * order of their session, and a snapshot may be taken at any time during its transaction.
  */
 export function readsApartFromWrites(
   units: readonly SerialUnit[],

@@ -1,11 +1,15 @@
-/** Models whose state is a single value: registers, compare-and-set and the mutex (`free` or `held`). */
+/**
+ * Prepares the linearizability search for the data types whose state is a single value: registers,
+ * compare-and-set registers, and the mutex (whose value is `free` or `held`).
+ */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { IMPOSSIBLE, ValueInterner } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
 /**
- * What an operation reveals about a register: the value it found (`readValue`), ruled out (`excludedValue`) or wrote
- * (`writtenValue`). An absent field reveals nothing, whereas null is an ordinary register value.
+ * What an operation reveals about a register: the value that it read (`readValue`), a value that it
+ * ruled out (`excludedValue`), or the value that it wrote (`writtenValue`). An absent field reveals
+ * nothing, whereas null is an ordinary register value.
  */
 export interface RegisterEffect {
   readonly readValue?: unknown;
@@ -15,7 +19,7 @@ export interface RegisterEffect {
 }
 
 export const FREE = 'free';
-const HELD = 'held';
+const MUTEX_HELD = 'held';
 
 export function registerEffectOf(
   model: RecordedModel,
@@ -25,7 +29,7 @@ export function registerEffectOf(
   if (type === 'fail') {
     // Under the `cas-strict` model, a failed compare-and-set shows that the register did not hold the expected value.
     return model === 'cas-strict' && f === 'cas'
-      ? { excludedValue: sawAndMade(asked).readValue }
+      ? { excludedValue: effectOfPair(asked).readValue }
       : null;
   }
   switch (f) {
@@ -36,24 +40,28 @@ export function registerEffectOf(
     case 'write':
       return { writtenValue: asked };
     case 'cas':
-      return sawAndMade(asked);
+      return effectOfPair(asked);
     case 'update':
-      return type === 'ok' ? sawAndMade(answered) : { writtenValue: asked };
+      return type === 'ok' ? effectOfPair(answered) : { writtenValue: asked };
     case 'acquire':
-      return { readValue: FREE, writtenValue: HELD };
+      return { readValue: FREE, writtenValue: MUTEX_HELD };
     case 'release':
-      return { readValue: HELD, writtenValue: FREE };
+      return { readValue: MUTEX_HELD, writtenValue: FREE };
     default:
       throw new Error(`a ${model} has no operation "${f}"`);
   }
 }
 
-function sawAndMade(value: unknown): RegisterEffect {
+function effectOfPair(value: unknown): RegisterEffect {
   if (!Array.isArray(value)) throw new Error(`${JSON.stringify(value)} is not a pair`);
   const [readValue, writtenValue] = value as readonly unknown[];
   return { readValue, writtenValue };
 }
 
+/**
+ * An operation's `RegisterEffect` with each value replaced by an integer id, and the event indices
+ * of the operation's invocation and completion.
+ */
 export interface RegisterClaim {
   readonly readValue: number;
   readonly excludedValue: number;
@@ -93,8 +101,11 @@ export function registerOf(
   return { initialValueId, claims };
 }
 
-/** Stands for all values that are written but never observed, since they are interchangeable. */
-const OTHER = -2;
+/**
+ * The id that all values share if they are written but never observed, because such values are
+ * interchangeable.
+ */
+const UNOBSERVED_VALUE = -2;
 
 export class RegisterMachine implements Machine {
   readonly initialState: number;
@@ -115,7 +126,7 @@ export class RegisterMachine implements Machine {
     const numbers = new ValueInterner();
     this.tasks = claims.map(
       ({ readValue, excludedValue, writtenValue: value, invokeIndex, completeIndex }) => {
-        const writtenValue = value === NOTHING || observed.has(value) ? value : OTHER;
+        const writtenValue = value === NOTHING || observed.has(value) ? value : UNOBSERVED_VALUE;
         const actionId = numbers.idOf(`${readValue} ${excludedValue} ${writtenValue}`);
         if (actionId === this.actions.length) {
           this.actions.push({ readValue, excludedValue, writtenValue });

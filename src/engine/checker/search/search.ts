@@ -1,11 +1,22 @@
 /**
- * Wing & Gong's linearizability search (1993) with Lowe's memoization (2017). Optimisations:
- * - Operations of unknown outcome are optional. They are tried last and only if they change the state; a
- * configuration that differs from a known one only by using more of them is pruned.
+ * The general linearizability search of Wing & Gong (1993), with Lowe's memoization (2017).
+ *
+ * The search is depth-first. It keeps the invocations and completions of the unplaced operations in
+ * a linked list, in real-time order. Any operation that is invoked before the first completion in
+ * that list may be placed next in the linearization, if its result is possible in the current
+ * state. The history is linearizable if the list becomes empty. If no operation can be placed, the
+ * search backtracks.
+ *
+ * These optimisations keep it small:
+ * - Operations with an unknown outcome are optional. They are tried last, and only if they change
+ *   the state.
  * - Read-only operations are placed as soon as their result matches the state.
- * - Of identical operations, the one that completed first is placed first.
- * - A branch is pruned if an operation needs a state that no unplaced operation can produce in time.
- * - A configuration is just the earliest unplaced completion, the operations open there, and the state.
+ * - Among identical operations, the operation that completed first is placed first.
+ * - A branch is pruned if an operation needs a state that no unplaced operation can produce in
+ *   time.
+ * - Visited configurations (search positions) are remembered. A configuration is identified by just
+ *   the earliest unplaced completion, the operations that are open at that point, and the state. It
+ *   is pruned if it differs from a known configuration only by using more optional operations.
  */
 import { Configurations } from './configurations.ts';
 import { IMPOSSIBLE } from './machine.ts';
@@ -14,10 +25,10 @@ import type { IncrementalSearch } from './incremental-search.ts';
 
 /** The sentinel node of the circular linked list of invocations and completions. */
 const HEAD = 0;
-/** How many history events to scan ahead for the next read-only operation. */
-const AHEAD = 100;
+/** The number of history events to scan ahead for the next read-only operation. */
+const LOOKAHEAD_EVENTS = 100;
 /** This many comparisons with already visited (memoized) states count as one step of the search budget. */
-const COMPARISONS_A_STEP = 30;
+const COMPARISONS_PER_STEP = 30;
 
 /**
  * A group of identical operations whose outcome is unknown, so that each may or may not have taken effect. They are
@@ -43,7 +54,10 @@ export class LinearizationSearch implements IncrementalSearch {
   /** Operations that every linearization must include, in invocation order. */
   private readonly requiredOperations: readonly SearchTask[];
   private readonly optionalGroups: readonly OptionalGroup[];
-  /** For each group of identical unknown-outcome operations, how many have been linearized. */
+  /**
+   * For each group of identical operations with an unknown outcome, the number of them that have
+   * been linearized.
+   */
   private readonly usedPerOptionalGroup: number[];
   /**
    * `next` and `previous` link the events in a circular list. `taskAt` holds i for the invocation of operation i, and
@@ -96,7 +110,7 @@ export class LinearizationSearch implements IncrementalSearch {
   get steps(): number {
     const { exploredCount, visited, machine } = this;
     return (
-      exploredCount + Math.floor(visited.comparisonCount / COMPARISONS_A_STEP) + machine.memoryCost
+      exploredCount + Math.floor(visited.comparisonCount / COMPARISONS_PER_STEP) + machine.memoryCost
     );
   }
 
@@ -164,8 +178,9 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * Candidates for the next linearized operation, sorted so that the last one is tried first. Operations that completed
-   * earlier are preferred, and those with unknown outcome are tried last.
+   * Returns the operations that may be linearized next, sorted so that the last item is tried
+   * first. Operations that completed earlier are preferred, and operations with an unknown outcome
+   * are tried last.
    */
   private candidates(): number[] {
     const { configurationKey, requiredOperations, machine, state } = this;
@@ -213,8 +228,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * True if the last linearized operation has an unknown outcome, and `action` leads to the same state with or without
-   * that operation.
+   * Returns true if the last linearized operation has an unknown outcome, and `action` leads to the
+   * same state with or without that operation.
    */
   private wasOptionalNeedless(action: number): boolean {
     if (this.stateBeforeOptional === IMPOSSIBLE) return false;
@@ -223,10 +238,13 @@ export class LinearizationSearch implements IncrementalSearch {
     );
   }
 
-  /** The first read-only operation invoked within `AHEAD` events after `task` completes, or null. */
+  /**
+   * Returns the first read-only operation that is invoked within `LOOKAHEAD_EVENTS` events after
+   * `task` completes, or null.
+   */
   private nextRead(task: number): number | null {
     let entry = this.completeEntryOf[task]!;
-    for (let seen = 0; seen < AHEAD && entry !== HEAD; seen++) {
+    for (let seen = 0; seen < LOOKAHEAD_EVENTS && entry !== HEAD; seen++) {
       const other = this.taskAt[entry]!;
       if (other >= 0 && this.machine.isReadOnly(this.requiredOperations[other]!.actionId))
         return other;
@@ -236,8 +254,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * True if the search is at a dead end: `task` needs a different state, and no remaining operation can produce that
-   * state before `task` completes.
+   * Returns true if the search is at a dead end: `task` needs a different state, and no remaining
+   * operation can produce that state before `task` completes.
    */
   private isUnsatisfiable(task: number): boolean {
     const { machine, state } = this;

@@ -1,7 +1,12 @@
 /**
- * Searches for a serial order of register transactions, given the writer of each value read (Biswas & Enea, OOPSLA
- * 2019). A transaction must wait for the writers that it read from, and for all other readers of the values that it
- * overwrites. At a dead end, the search learns which write orders conflict and backjumps, like a SAT solver.
+ * Searches for a serial order of register transactions, given the writer of each value that was
+ * read (Biswas & Enea, OOPSLA 2019).
+ *
+ * The order is built from the front. A transaction can be placed only after the writers that it
+ * read from, and after all other readers of the values that it overwrites. At a dead end, the
+ * search works out which of its choices about the order of writes caused the conflict. It then
+ * learns a constraint that rules this combination out, and jumps back to the latest of those
+ * choices, as a SAT solver does.
  */
 import type { SerialUnit } from './reads-from.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
@@ -10,7 +15,7 @@ const NOBODY = -1;
 /** Inspecting this many transactions is charged to the budget as one search step. */
 const NODES_PER_STEP = 10;
 
-/** The budget of a search among this many transactions. */
+/** Returns the step budget for a search among the given number of transactions. */
 export const stepsFor = (transactions: number): number => 100_000 + 20 * transactions;
 
 /** A sorted list of transactions that can quickly find the first one not yet placed in the serial order. */
@@ -45,7 +50,10 @@ interface Version {
   lastReadInvokeIndex: number;
 }
 
-/** An assumption made by the search: of two transactions that write one register, `first` is earlier. */
+/**
+ * An assumption that the search has made about two transactions that write the same register:
+ * `first` comes before `second`.
+ */
 type Choice = readonly [first: number, second: number];
 
 /**
@@ -67,7 +75,7 @@ interface TransactionNode {
   readonly learnedConstraints: OrderConstraint[];
 }
 
-const always = (on: number): OrderConstraint => ({ blockers: [on], causingChoices: [] });
+const mustFollow = (on: number): OrderConstraint => ({ blockers: [on], causingChoices: [] });
 
 export class SerialOrder implements IncrementalSearch {
   furthestEventIndex = -1;
@@ -80,7 +88,7 @@ export class SerialOrder implements IncrementalSearch {
   private firstUnplaced = 0;
   private nodesExamined = 0;
 
-  /** If `isTimed`, the order must also respect real time. */
+  /** If `respectsRealTime` is set, the order must also respect real time. */
   constructor(units: readonly SerialUnit[], respectsRealTime: boolean) {
     this.nodes = nodesOf(units);
     this.respectsRealTime = respectsRealTime;
@@ -114,8 +122,9 @@ export class SerialOrder implements IncrementalSearch {
   }
 
   /**
-   * Finds a transaction that can come next in the serial order. Tries `start`, then the transactions that it waits for.
-   * If all are blocked, returns the constraint that blocks each one.
+   * Finds a transaction that can come next in the serial order. Tries `start`, and then the
+   * transactions that must precede it. If all of them are blocked, returns the constraint that
+   * blocks each.
    */
   private findNextTransaction(
     start: number,
@@ -138,22 +147,23 @@ export class SerialOrder implements IncrementalSearch {
     const { invokeIndex, sessionPredecessor, reads, writes, learnedConstraints } = nodes[at]!;
     this.nodesExamined += 1 + learnedConstraints.length;
     if (sessionPredecessor !== NOBODY && isPlaced[sessionPredecessor] === 0)
-      return always(sessionPredecessor);
-    for (const { writer } of reads) if (isPlaced[writer] === 0) return always(writer);
+      return mustFollow(sessionPredecessor);
+    for (const { writer } of reads) if (isPlaced[writer] === 0) return mustFollow(writer);
     if (isTimed && nodes[this.firstUnplaced]!.completeIndex < invokeIndex)
-      return always(this.firstUnplaced);
+      return mustFollow(this.firstUnplaced);
     for (const { register, lastReadInvokeIndex } of isTimed ? writes : []) {
-      // A write that ended before a read of this transaction's value began must precede this transaction.
+      // If another write to this register completed before a read of this transaction's value
+      // began, that write must precede this transaction.
       const writer = register.writers.firstUnplaced(isPlaced, at);
       if (writer !== NOBODY && nodes[writer]!.completeIndex < lastReadInvokeIndex)
-        return always(writer);
+        return mustFollow(writer);
     }
     for (const { register } of writes) {
       const { writer, readers } = register.versions.at(-1)!;
       const reader = readers.firstUnplaced(isPlaced, at);
       if (reader === NOBODY) continue;
       return writer === NOBODY
-        ? always(reader)
+        ? mustFollow(reader)
         : { blockers: [reader], causingChoices: [[writer, at]] };
     }
     const holds = ({ blockers, causingChoices }: OrderConstraint): boolean =>
@@ -253,7 +263,7 @@ function nodesOf(units: readonly SerialUnit[]): readonly TransactionNode[] {
     for (const { key, from } of reads) {
       const register = registerOf(key);
       const versions = from ? nodes[placeOf(from)]!.writes : register.versions;
-      const read = versions.find((each) => each.register === register)!;
+      const read = versions.find((candidate) => candidate.register === register)!;
       read.readers.transactions.push(at);
       read.lastReadInvokeIndex = Math.max(read.lastReadInvokeIndex, invokeIndex);
       nodes[at]!.reads.push(read);

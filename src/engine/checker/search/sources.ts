@@ -1,6 +1,6 @@
 /**
- * Finds the writes that each result may depend on. Shrinking a counterexample needs this: removing a write but not its
- * readers would create false violations.
+ * Finds the writes on which the result of each operation may depend. This is needed to shrink a
+ * counterexample, because removing a write but keeping its readers would create false violations.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { firstUnder } from '../../history/recorded.ts';
@@ -8,6 +8,7 @@ import { FREE, registerEffectOf } from './registers.ts';
 import type { RegisterEffect } from './registers.ts';
 
 type Operations = readonly RecordedOperation[];
+/** For each operation, the indices of the operations on which its result may depend. */
 export type Links = readonly (readonly number[])[];
 
 /** An operation's read or write of one register, or of one key in a transaction. */
@@ -15,13 +16,19 @@ export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/** `sourcesOf` takes quadratic time, so it gives up beyond this many operations (fewer for a collection). */
-const MOST = 30_000;
-const MOST_SLOWLY = 3000;
+/**
+ * `sourcesOf` takes quadratic time, so it gives up on histories with more operations than this. The
+ * limit is lower for collections.
+ */
+const MAX_OPERATIONS = 30_000;
+const MAX_COLLECTION_OPERATIONS = 3000;
 
-/** For each operation, the writes that its result may depend on. Null if there are too many operations. */
+/**
+ * Returns, for each operation, the writes on which its result may depend. Returns null if there are
+ * too many operations.
+ */
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
-  if (known.length > MOST) return null;
+  if (known.length > MAX_OPERATIONS) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
   // If the last operation to complete failed, treat its outcome as unknown. A read may have seen its value before it
   // failed.
@@ -30,8 +37,8 @@ export function sourcesOf(model: RecordedModel, known: Operations): Links | null
     return refused ? { ...operation, type: 'info' } : operation;
   });
   const accesses = adjusted.map((operation) => accessesOf(model, operation));
-  if (accesses.every((accesse) => accesse !== null)) return sourcesOfValues(known, accesses);
-  if (known.length > MOST_SLOWLY) return null;
+  if (accesses.every((ofOperation) => ofOperation !== null)) return sourcesOfValues(known, accesses);
+  if (known.length > MAX_COLLECTION_OPERATIONS) return null;
   return adjusted.map((reader) =>
     adjusted.flatMap((other, at) =>
       other !== reader && other.type !== 'fail' && mayDependOn(reader, other) ? [at] : [],
@@ -39,7 +46,9 @@ export function sourcesOf(model: RecordedModel, known: Operations): Links | null
   );
 }
 
-/** An operation's reads and writes. Returns null for models that are not made of registers. */
+/**
+ * Returns the reads and writes of an operation, or null if the model does not consist of registers.
+ */
 export function accessesOf(
   model: RecordedModel,
   operation: RecordedOperation,
@@ -107,9 +116,9 @@ export function valueWritesOf(
   known: Operations,
   accesses: readonly (readonly KeyAccess[])[],
 ): readonly ValueWrite[] {
-  return accesses.flatMap((accesse, at) => {
+  return accesses.flatMap((ofOperation, at) => {
     const { call: invokeIndex, type, end } = known[at]!;
-    return accesse
+    return ofOperation
       .filter((access) => 'writtenValue' in access)
       .map(({ key, writtenValue: value }) => {
         return { at, key, value, invokeIndex, completeIndex: type === 'ok' ? end : Infinity };
@@ -117,7 +126,10 @@ export function valueWritesOf(
   });
 }
 
-/** Writes that an operation may have seen: begun before it ended, and not overwritten before it began. */
+/**
+ * Returns the writes that an operation may have seen: each began before the operation ended, and
+ * was not overwritten before the operation began.
+ */
 export function visibleWrites(
   writes: readonly ValueWrite[],
   { call, end }: Pick<RecordedOperation, 'call' | 'end'>,
@@ -135,8 +147,8 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
     if (ofKey) ofKey.push(write);
     else writes.set(write.key, [write]);
   }
-  return accesses.map((accesse, reader) =>
-    accesse.flatMap((access) => {
+  return accesses.map((ofOperation, reader) =>
+    ofOperation.flatMap((access) => {
       const sees = 'readValue' in access;
       if (!sees && !('excludedValue' in access)) return [];
       const value = sees ? access.readValue : access.excludedValue;

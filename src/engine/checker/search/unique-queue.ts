@@ -1,10 +1,14 @@
 /**
- * Checks linearizability of a queue with unique values in about sorting time; the general search would try every
- * order of concurrent enqueues. The history is linearizable unless (Henzinger, Sezgin & Vafeiadis, CONCUR 2013):
+ * Checks the linearizability of a queue with unique values in about the time of a sort, whereas the
+ * general search would try every order of concurrent enqueues. By Henzinger, Sezgin & Vafeiadis
+ * (CONCUR 2013), the history is linearizable unless:
  * - an item was dequeued twice or never enqueued,
  * - two items were certainly dequeued in the opposite order of their enqueues, or
  * - a dequeue found the queue empty while it certainly held an item.
- * A dequeue of unknown outcome may have removed any unclaimed item, earliest deadline first.
+ *
+ * A dequeue with an unknown outcome may have removed any item that no other dequeue returned. Such
+ * dequeues are assigned to items in the order of the items' deadlines, the times by which FIFO
+ * order requires them to be gone.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { DirectCheck } from './incremental-search.ts';
@@ -24,17 +28,15 @@ interface QueueElement {
 
 interface QueueHistory {
   readonly elements: readonly QueueElement[];
-  /**
-   * `emptyDequeues` lists the dequeues that found the queue empty. `pendingDequeues` lists the invocation indices,
-   * ascending, of the dequeues whose outcome is unknown.
-   */
+  /** The dequeues that found the queue empty. */
   readonly emptyDequeues: readonly OperationSpan[];
+  /** The invocation indices, in ascending order, of the dequeues whose outcome is unknown. */
   readonly pendingDequeues: readonly number[];
 }
 
 /**
- * A fast linearizability check for a queue of unique values. Returns null if a value repeats, in which case the general
- * search is needed.
+ * Returns a fast linearizability check for a queue of unique values. Returns null if a value
+ * repeats, in which case the general search is needed.
  */
 export function uniqueQueue(
   init: unknown,
@@ -55,7 +57,7 @@ export function uniqueQueue(
   const happened = known.filter(({ type }) => type !== 'fail');
   const once =
     first.every((value, at) => putIn(value, before(at))) &&
-    happened.every((each) => each.f !== 'enqueue' || putIn(each.asked, each));
+    happened.every((operation) => operation.f !== 'enqueue' || putIn(operation.asked, operation));
   if (!once || elements.has('null')) return null;
   return new DirectCheck(known.length, () => {
     const queue = queueOf(elements, happened);
@@ -91,28 +93,33 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
     dequeue ? [] : [{ since: enqueue.end, due: due[at]! }],
   );
   /**
-   * Whether dequeues of unknown outcome can account for the elements that must have left the queue but that no dequeue
-   * returned. Each must leave by its own deadline, and by `emptyAt` if it was enqueued before then.
+   * Returns true if the dequeues with an unknown outcome can account for the elements that must
+   * have left the queue although no dequeue returned them. Each such element must leave by its own
+   * deadline, and also by `emptyAt` if it was enqueued before then.
    */
-  const canGo = (emptyAt: number): boolean => {
+  const canRemoveLeftovers = (emptyAt: number): boolean => {
     const gone = left
       .map(({ since, due: by }) => (since < emptyAt ? Math.min(by, emptyAt) : by))
       .filter((by) => by < Infinity);
     return gone.sort((a, b) => a - b).every((by, at) => (pendingDequeues[at] ?? Infinity) < by);
   };
-  if (!canGo(-Infinity)) return false;
+  if (!canRemoveLeftovers(-Infinity)) return false;
   const full = fullTimes(elements);
   return emptyDequeues.every(({ call, end }) =>
-    // If a dequeue found the queue empty, find a moment during that call when it could have been. Search from the start
-    // of the call, and again from the start of each dequeue of unknown outcome within it.
+    // For each dequeue that found the queue empty, look for a moment during the call when the queue
+    // could have been empty. Search from the start of the call, and again from the start of each
+    // dequeue with an unknown outcome within the call.
     [call, ...pendingDequeues.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
-      return over < end && canGo(over + 0.5);
+      return over < end && canRemoveLeftovers(over + 0.5);
     }),
   );
 }
 
-/** For each element, the time by which FIFO requires it to be gone: the first dequeue of a later element. */
+/**
+ * Returns, for each element, the time by which FIFO order requires it to be gone: the first
+ * completed dequeue of an element that was enqueued later.
+ */
 function deadlines(elements: readonly QueueElement[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort(
@@ -130,7 +137,7 @@ function deadlines(elements: readonly QueueElement[]): readonly number[] {
   return due;
 }
 
-/** Intervals in which the queue certainly held an element that was later dequeued. */
+/** Returns the intervals in which the queue certainly held an element that was later dequeued. */
 function fullTimes(elements: readonly QueueElement[]): readonly OperationSpan[] {
   const full: { call: number; end: number }[] = [];
   const times = elements.flatMap(({ enqueue, dequeue }) => {

@@ -1,10 +1,12 @@
 /**
- * Checks linearizability of a register with unique written values in O(n log n) time (Gibbons & Korach 1997).
- * Independent of the online checker, which tests compare against it.
+ * Checks the linearizability of a register with unique written values in O(n log n) time (Gibbons &
+ * Korach 1997). It shares no code with the online checker, so that tests can compare the two.
  *
- * For each value, f is the earliest completion and s the latest invocation among its writer and readers: it became
- * current by f and was not replaced before s. An update links the value it saw to the value it wrote, and linked
- * values are ordered as one chain.
+ * For each value, let f be the earliest completion and s the latest invocation among its writer and
+ * its readers. The value must have become current by f, and cannot have been replaced before s. An
+ * update links the value that it read to the value that it wrote, and linked values are ordered
+ * together as one chain. The history is linearizable if the chains can be put in order without
+ * overlapping in time.
  */
 import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
@@ -22,8 +24,8 @@ interface WrittenValue extends Span {
 }
 
 /**
- * True if the register can be checked without a search: no value is written twice, and there is no failed
- * compare-and-set to account for (`excludedValue`).
+ * Returns true if the register can be checked without a search. That requires that no value is
+ * written twice, and that there is no failed compare-and-set to account for (`excludedValue`).
  */
 export function hasUniqueValues({ initialValueId, claims }: Register): boolean {
   const made = new Set([initialValueId]);
@@ -46,7 +48,8 @@ function hasOrder(register: Register): boolean {
     if (first.writer && first.writer.readValue !== NOTHING) continue;
     const chain = { earliestCompletion: Infinity, latestInvocation: -Infinity };
     for (let value: WrittenValue | null = first; value; value = value.next) {
-      // Stale read: an operation that began after `value` was written saw an older value.
+      // Detect a stale read: an operation saw an older value of this chain, although it began after
+      // `value` was written.
       if (value.earliestCompletion < chain.latestInvocation) return false;
       widen(chain, value.latestInvocation, value.earliestCompletion);
       chained++;
@@ -59,8 +62,9 @@ function hasOrder(register: Register): boolean {
 }
 
 /**
- * Returns each value that the register must have held, with bounds on when. Null if a value was seen without or before
- * its write, or if two updates replaced the same value.
+ * Returns each value that the register must have held, with bounds on when it held the value.
+ * Returns null if a value was read although it was never written or not yet written, or if two
+ * updates replaced the same value.
  */
 function currentValues({ initialValueId, claims }: Register): Map<number, WrittenValue> | null {
   const makers = new Map<number, RegisterClaim>();
@@ -109,9 +113,9 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if the chains of updates can be ordered without overlapping in time. `earliestCompletion` is a chain's earliest
- * completion and `latestInvocation` its latest invocation. It occupies all of [f, s] if f < s, and otherwise one
- * instant in [s, f].
+ * Returns true if the chains of updates can be ordered without overlapping in time. Let f be a
+ * chain's `earliestCompletion` and s its `latestInvocation`. If f < s, the chain occupies the whole
+ * interval [f, s]. Otherwise it needs only one instant in [s, f].
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains

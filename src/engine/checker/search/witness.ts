@@ -1,4 +1,9 @@
-/** Shrinks a non-linearizable history to a minimal one by delta debugging (Zeller & Hildebrandt 2002). */
+/**
+ * Shrinks a non-linearizable history to a minimal counterexample by delta debugging (Zeller &
+ * Hildebrandt 2002): it removes ever smaller chunks of operations, as long as the rest is still not
+ * linearizable. Removing a write also removes the operations that depend on it, so that shrinking
+ * does not create a new violation.
+ */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { registerOf, registerEffectOf } from './registers.ts';
 import type { Links } from './sources.ts';
@@ -7,14 +12,15 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * Models in which each operation depends on the one before it. In a shrunk counterexample, an operation whose
- * predecessor was removed is treated as a blind write.
+ * The models in which each operation depends on the previous operation. In a shrunk counterexample,
+ * an operation whose predecessor was removed is treated as a blind write (a write that reads
+ * nothing).
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
 /**
- * True if each operation depends on the previous one. This holds for the models in `CHAINED`, and for a CAS register
- * whose values are all unique, as in a versioned store.
+ * Returns true if each operation depends on the previous operation. This holds for the models in
+ * `CHAINED`, and for a CAS register whose values are all unique, as in a versioned store.
  */
 function isChained(model: RecordedModel, known: Operations): boolean {
   if (!model.startsWith('cas-')) return CHAINED.has(model);
@@ -51,9 +57,12 @@ export class HistorySubset {
     });
   }
 
-  /** Returns this subset minus the operations in `left` and any operations whose results may depend on them. */
-  without(left: readonly number[]): HistorySubset {
-    const out = new Set(left);
+  /**
+   * Returns this subset without the operations in `removed`, and without any operations whose
+   * results may depend on them.
+   */
+  without(removed: readonly number[]): HistorySubset {
+    const out = new Set(removed);
     for (let before = -1; before !== out.size;) {
       before = out.size;
       for (const at of this.operationIndexes) {
@@ -78,7 +87,10 @@ function asBlindWrite(model: RecordedModel, operation: RecordedOperation): Recor
     : operation;
 }
 
-/** Shrinks a non-linearizable history to a minimal one. Yields each candidate for the caller to check. */
+/**
+ * Shrinks a non-linearizable history to a minimal counterexample. Yields each candidate, and
+ * expects the caller to answer whether that candidate is linearizable.
+ */
 export function* smallest(whole: HistorySubset): Generator<Operations, HistorySubset, boolean> {
   let part = whole;
   let piece = Math.ceil(part.operationIndexes.length / 2);

@@ -1,13 +1,14 @@
 /**
- * Transaction anomalies as named by Elle (VLDB 2020), and the isolation levels they rule out: Adya 1999 for G0 to
- * G2, Cerone & Gotsman 2016 for snapshot isolation. Without predicate reads, repeatable read and serializability
- * rule out the same anomalies.
+ * Defines the transaction anomalies, under the names that the Elle checker uses (VLDB 2020), and
+ * the isolation levels that each anomaly rules out. The sources are Adya 1999 for G0 to G2, and
+ * Cerone & Gotsman 2016 for snapshot isolation. These histories have no predicate reads, so
+ * repeatable read and serializability rule out the same anomalies.
  */
 import type { CycleShape } from './cycles.ts';
 import { KIND, ANTI_DEPENDENCIES, isAntiDependency } from './graph.ts';
 import type { DependencyEdge, CycleFilter } from './graph.ts';
 
-/** Isolation levels, strongest first; each implies the next. */
+/** The isolation levels, strongest first. Each level implies the next. */
 export const ISOLATION = [
   'strict-serializable',
   'strong-session-serializable',
@@ -30,12 +31,14 @@ export type ReadAnomaly =
 
 type CycleName = 'G0' | 'G1c' | 'lost-update' | 'G-single' | 'G-nonadjacent' | 'G2-item';
 
-/** Suffix of an anomaly's name if its cycle includes a process-order or real-time edge. */
+/**
+ * The suffix that an anomaly's name gets if its cycle includes a process-order or real-time edge.
+ */
 export type Counted = '' | '-process' | '-realtime';
 
 export type AnomalyName = ReadAnomaly | `${CycleName}${Counted}`;
 
-/** For each anomaly, the strongest isolation level that can still hold despite it; null if none can. */
+/** For each anomaly, the strongest isolation level that permits it, or null if no level does. */
 export const STRONGEST_DESPITE: Readonly<Record<ReadAnomaly, Isolation | null>> = {
   'thin-air': null,
   'duplicate-elements': null,
@@ -54,7 +57,7 @@ const FAMILIES: readonly (readonly CycleName[])[] = [
   ['G0', 'G1c'],
   ['G-single', 'G-nonadjacent', 'G2-item'],
 ];
-const COUNTED: readonly Counted[] = ['', '-process', '-realtime'];
+const ORDER_SUFFIXES: readonly Counted[] = ['', '-process', '-realtime'];
 
 export interface CycleKind {
   readonly name: CycleName;
@@ -69,7 +72,7 @@ export interface CycleSearch extends CycleKind {
   readonly strongestPermittingLevel: Isolation | null;
 }
 
-function searchesOf(counted: Counted, orders: number, leaves?: Isolation): CycleSearch[] {
+function searchesOf(counted: Counted, orders: number, permittingLevel?: Isolation): CycleSearch[] {
   const missed = rw | (orders & ANTI_DEPENDENCIES);
   const writes = ww | (orders & ~ANTI_DEPENDENCIES);
   const flow = writes | wr;
@@ -86,7 +89,7 @@ function searchesOf(counted: Counted, orders: number, leaves?: Isolation): Cycle
     counted,
     edgeFilter: { edgeKindMask: firstEdgeMask | otherEdgesMask, forbidsAdjacentRw },
     shape: { firstEdgeMask, otherEdgesMask, forbidsAdjacentRw },
-    strongestPermittingLevel: leaves ?? left,
+    strongestPermittingLevel: permittingLevel ?? left,
   }));
 }
 
@@ -101,12 +104,15 @@ export const SEARCHES: readonly CycleSearch[] = [
   ),
 ];
 
-/** True if every cycle of kind `one` is also of kind `other`. Elle then reports only `one`. */
-export function implies(one: CycleKind, other: CycleKind): boolean {
-  const family = FAMILIES.find((names) => names.includes(one.name))!;
+/**
+ * Returns true if every cycle of the kind `specific` is also of the kind `general`. In that case,
+ * the Elle checker reports only `specific`.
+ */
+export function implies(specific: CycleKind, general: CycleKind): boolean {
+  const family = FAMILIES.find((names) => names.includes(specific.name))!;
   return (
-    family.indexOf(one.name) <= family.indexOf(other.name) &&
-    COUNTED.indexOf(one.counted) <= COUNTED.indexOf(other.counted)
+    family.indexOf(specific.name) <= family.indexOf(general.name) &&
+    ORDER_SUFFIXES.indexOf(specific.counted) <= ORDER_SUFFIXES.indexOf(general.counted)
   );
 }
 
@@ -129,7 +135,7 @@ export function weaker(a: Isolation | null, b: Isolation | null): Isolation | nu
   return ISOLATION.indexOf(a) > ISOLATION.indexOf(b) ? a : b;
 }
 
-/** The strongest isolation level that permits an anomaly; null if none does. */
+/** Returns the strongest isolation level that permits an anomaly, or null if no level does. */
 export function strongestDespite(anomaly: AnomalyName): Isolation | null {
   if (anomaly === 'lost-update') return 'read-committed';
   const cycle = SEARCHES.find(({ name, counted }) => `${name}${counted}` === anomaly);

@@ -1,3 +1,12 @@
+/**
+ * Finds a short cycle of a given shape in one strongly connected component of a transaction
+ * dependency graph, to show as an example of an anomaly.
+ *
+ * It runs a breadth-first search from each transaction of the component, until its work budget is
+ * used up. A search state is 2 * node, plus 1 if the node was reached by an anti-dependency (`rw`)
+ * edge. Auxiliary nodes, which are not transactions, do not count towards the length of a cycle.
+ */
+
 import { KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
@@ -11,11 +20,14 @@ export interface CycleShape {
   readonly forbidsAdjacentRw: boolean;
 }
 
-/** The search budget, in edges visited, is `LEAST_WORK` plus `WORK_A_MEMBER` per node of the component. */
-const WORK_A_MEMBER = 50;
-const LEAST_WORK = 100_000;
+/**
+ * The budget of a search, in edges visited, is `BASE_WORK` plus this much for each node of the
+ * component.
+ */
+const WORK_PER_NODE = 50;
+const BASE_WORK = 100_000;
 /** Until the first cycle has been found, the search may do this many times its normal budget of work. */
-const PATIENCE = 8;
+const FIRST_CYCLE_BUDGET_FACTOR = 8;
 
 export class Cycles {
   private readonly graph: BuiltDependencyGraph;
@@ -25,7 +37,10 @@ export class Cycles {
    */
   private readonly componentOf: Int32Array;
   private readonly visitedBySearch: Int32Array;
-  /** Breadth-first search back pointers: each state's predecessor and the kind of edge from it. */
+  /**
+   * The back pointers of the breadth-first search: each state's predecessor, and the kind of the
+   * edge from that predecessor.
+   */
   private readonly predecessors: Int32Array;
   private readonly predecessorEdgeKinds: Uint8Array;
   private readonly ranks = new Map<number, Int32Array>();
@@ -41,7 +56,10 @@ export class Cycles {
     this.predecessorEdgeKinds = new Uint8Array(2 * graph.nodeCount);
   }
 
-  /** The shortest cycle of the requested shape within `component`. A large component is only partly searched. */
+  /**
+   * Returns the shortest cycle of the requested shape within `component`, or null if none is found.
+   * A large component is only partly searched.
+   */
   shortestCycle(
     component: readonly number[],
     shape: CycleShape,
@@ -49,21 +67,24 @@ export class Cycles {
   ): readonly DependencyEdge[] | null {
     this.componentCount++;
     for (const node of component) this.componentOf[node] = this.componentCount;
-    const enough = LEAST_WORK + WORK_A_MEMBER * component.length;
+    const enough = BASE_WORK + WORK_PER_NODE * component.length;
     let shortest: readonly DependencyEdge[] | null = null;
     this.edgesVisited = 0;
     for (const start of component) {
       if (start >= this.graph.transactionCount) break;
       const found = this.cycleThrough(start, shape, shortest?.length ?? Infinity);
-      const cycle = found && simple(found).map((link) => this.withPreferredKind(link));
+      const cycle = found && toSimpleCycle(found).map((link) => this.withPreferredKind(link));
       if (cycle && isWanted(cycle)) shortest = cycle;
-      if (shortest?.length === 2 || this.edgesVisited > (shortest ? enough : PATIENCE * enough))
+      if (shortest?.length === 2 || this.edgesVisited > (shortest ? enough : FIRST_CYCLE_BUDGET_FACTOR * enough))
         break;
     }
     return shortest;
   }
 
-  /** Searches breadth-first for a cycle through `start` whose length is less than `below`. Null if there is none. */
+  /**
+   * Searches breadth-first for a cycle through `start` whose length is less than `below`. Returns
+   * null if there is none.
+   */
   private cycleThrough(
     start: number,
     shape: CycleShape,
@@ -130,7 +151,10 @@ export class Cycles {
     return links.reverse();
   }
 
-  /** If two transactions have several dependencies, picks the label as Elle does: ww, else wr, else rw. */
+  /**
+   * Chooses the kind to report for an edge. If two transactions have several dependencies, it
+   * prefers ww, then wr, then rw, as the Elle checker does.
+   */
   private withPreferredKind(link: DependencyEdge): DependencyEdge {
     const { edgeOffsets, edgeTargets, edgeKinds, transactionCount } = this.graph;
     for (const kind of [KIND.ww, KIND.wr, KIND.rw]) {
@@ -150,7 +174,7 @@ export class Cycles {
 }
 
 /** Reduces a closed path to a simple cycle: if it visits a transaction twice, returns the part in between. */
-function simple(walk: readonly DependencyEdge[]): readonly DependencyEdge[] {
+function toSimpleCycle(walk: readonly DependencyEdge[]): readonly DependencyEdge[] {
   const left = new Map<number, number>();
   for (const [at, { from }] of walk.entries()) {
     if (left.has(from)) return walk.slice(left.get(from), at);

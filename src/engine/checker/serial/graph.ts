@@ -1,17 +1,25 @@
 /**
- * Graph of typed dependencies between transactions (Adya 1999). Large histories have millions of edges, so edges
- * are stored in typed arrays and many-to-many dependencies go through auxiliary nodes.
+ * A graph of typed dependencies between transactions (Adya 1999). Large histories have millions of
+ * edges, so the edges are stored in typed arrays. For the same reason, many-to-many dependencies
+ * pass through auxiliary nodes, which are not transactions.
  */
 
+/**
+ * The kinds of dependency, as bit flags. Each describes an edge from transaction `from` to
+ * transaction `to`.
+ */
 export const KIND = {
   /**
    * Write-write dependency: transaction `to` wrote the version that directly follows the one written by transaction
    * `from`.
    */
   ww: 1,
-  /** `to` read what `from` had written. */
+  /** Write-read dependency: `to` read what `from` had written. */
   wr: 2,
-  /** `to` wrote the version after the one that `from` read. */
+  /**
+   * Read-write dependency, or anti-dependency: `to` wrote the version that follows the version that
+   * `from` read.
+   */
   rw: 4,
   /** The same process ran `from` before `to`. */
   process: 8,
@@ -91,7 +99,8 @@ export class DependencyGraph {
 }
 
 /**
- * Adds edges from one transaction to a range of others, never to itself. A segment tree keeps this to O(log n) edges.
+ * Adds edges from one transaction to a range of other transactions, but never to itself. A segment
+ * tree of auxiliary nodes keeps the number of new edges to O(log n).
  */
 export class RangeEdges {
   private readonly graph: DependencyGraph;
@@ -106,18 +115,18 @@ export class RangeEdges {
     this.targetPositions = new Map(targets.map((target, place) => [target, place]));
   }
 
-  addEdgesToSuffix(one: number, kind: number, from = 0): void {
-    const own = this.targetPositions.get(one) ?? -1;
-    if (own < from) return this.addEdgesToRange(one, kind, from, this.targets.length);
-    this.addEdgesToRange(one, kind, from, own);
-    this.addEdgesToRange(one, kind, own + 1, this.targets.length);
+  addEdgesToSuffix(source: number, kind: number, from = 0): void {
+    const own = this.targetPositions.get(source) ?? -1;
+    if (own < from) return this.addEdgesToRange(source, kind, from, this.targets.length);
+    this.addEdgesToRange(source, kind, from, own);
+    this.addEdgesToRange(source, kind, own + 1, this.targets.length);
   }
 
-  private addEdgesToRange(one: number, kind: number, from: number, to: number): void {
+  private addEdgesToRange(source: number, kind: number, from: number, to: number): void {
     for (let at = from; at < to;) {
       let length = 1;
       while (at % (2 * length) === 0 && at + 2 * length <= to) length *= 2;
-      this.graph.add(one, this.segmentNode(at, length), kind);
+      this.graph.add(source, this.segmentNode(at, length), kind);
       at += length;
     }
   }
@@ -137,8 +146,8 @@ export class RangeEdges {
 }
 
 /**
- * Selects which cycles to find. `forbidsAdjacentRw` excludes those with two adjacent `rw` edges, which snapshot
- * isolation allows (Cerone & Gotsman 2016, theorem 4.1).
+ * Selects which cycles to find. `forbidsAdjacentRw` excludes the cycles with two adjacent `rw`
+ * edges, because snapshot isolation allows such cycles (Cerone & Gotsman 2016, theorem 4.1).
  */
 export interface CycleFilter {
   readonly edgeKindMask: number;
@@ -148,7 +157,10 @@ export interface CycleFilter {
 export class BuiltDependencyGraph {
   readonly transactionCount: number;
   readonly nodeCount: number;
-  /** Offset of each node's first edge in `edgeTargets` and `edgeKinds` (compressed sparse rows). */
+  /**
+   * The offset of each node's first edge in `edgeTargets` and `edgeKinds` (the compressed sparse
+   * row format).
+   */
   readonly edgeOffsets: Int32Array;
   readonly edgeTargets: Int32Array;
   readonly edgeKinds: Uint8Array;
@@ -196,8 +208,9 @@ export class BuiltDependencyGraph {
   }
 
   /**
-   * Tarjan's strongly connected components (1972). `cyclicComponents` lists the components that contain a cycle. `rank`
-   * gives each node's position in reverse topological order.
+   * Finds the strongly connected components with Tarjan's algorithm (1972). In the result,
+   * `cyclicComponents` lists the components that contain a cycle, and `rank` gives each node's
+   * position in reverse topological order.
    */
   components(search: CycleFilter): {
     readonly cyclicComponents: number[][];
@@ -209,7 +222,7 @@ export class BuiltDependencyGraph {
     const low = new Int32Array(size);
     const onStack = new Uint8Array(size);
     const next = new Int32Array(size);
-    const [stack, path, knots]: [number[], number[], number[][]] = [[], [], []];
+    const [stack, path, cyclicComponents]: [number[], number[], number[][]] = [[], [], []];
     let count = 0;
     const enter = (state: number): void => {
       index[state] = low[state] = ++count;
@@ -237,16 +250,16 @@ export class BuiltDependencyGraph {
         const before = path.at(-1);
         if (before !== undefined) low[before] = Math.min(low[before]!, low[state]!);
         if (low[state] !== index[state]) continue;
-        const knot = stack.splice(stack.lastIndexOf(state));
+        const component = stack.splice(stack.lastIndexOf(state));
         found++;
-        for (const each of knot) {
-          onStack[each] = 0;
-          rank[each >> 1] = found;
+        for (const member of component) {
+          onStack[member] = 0;
+          rank[member >> 1] = found;
         }
-        if (knot.length === 1) continue;
-        knots.push([...new Set(knot.map((each) => each >> 1))].sort((a, b) => a - b));
+        if (component.length === 1) continue;
+        cyclicComponents.push([...new Set(component.map((member) => member >> 1))].sort((a, b) => a - b));
       }
     }
-    return { cyclicComponents: knots.sort((a, b) => a[0]! - b[0]!), rank };
+    return { cyclicComponents: cyclicComponents.sort((a, b) => a[0]! - b[0]!), rank };
   }
 }

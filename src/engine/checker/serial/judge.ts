@@ -1,3 +1,13 @@
+/**
+ * Finds and classifies the isolation anomalies in a history of transactions, in the manner of the
+ * Elle checker.
+ *
+ * An analysis for the data type (list-append.ts or rw-register.ts) supplies the dependencies
+ * between transactions, and the anomalies that a single read reveals. This module adds the edges
+ * for process order and real time, and looks for each kind of cycle in the resulting graph. It
+ * reports one example of each anomaly, and the strongest isolation level that still holds.
+ */
+
 import type { JudgedEdge } from '../judgement.ts';
 import type { EdgeWhy } from '../verdict.ts';
 import { STRONGEST_DESPITE, SEARCHES, implies, cycleKindOf, weaker } from './anomalies.ts';
@@ -16,19 +26,26 @@ export interface Anomaly {
    * the number of strongly connected components that contain such a cycle.
    */
   readonly count: number;
-  /** Operation indices of one example, with the blamed operation last. */
+  /**
+   * The indices of the operations in one example of the anomaly, with the blamed operation last.
+   */
   readonly operations: readonly number[];
   /**
-   * The cycle in one example. Empty if a read alone shows the anomaly, or the cycle depends on the order of blind
-   * writes.
+   * The dependency cycle of that example. It is empty if a single read shows the anomaly, or if the
+   * cycle depends on the unknown order of blind writes.
    */
   readonly edges: readonly JudgedEdge[];
 }
 
 export interface IsolationResult {
-  /** Non-cycle anomalies first, then cycles by length and, at equal length, by severity. */
+  /**
+   * The anomalies found. Those without a cycle come first, followed by the cycles in order of
+   * length and then of severity.
+   */
   readonly anomalies: readonly Anomaly[];
-  /** The strongest isolation level that no anomaly rules out; null if none. */
+  /**
+   * The strongest isolation level that no anomaly rules out, or null if all levels are ruled out.
+   */
   readonly holds: Isolation | null;
 }
 
@@ -55,7 +72,10 @@ export function dependenciesOf(
 const hasCycle = (dependencies: BuiltDependencyGraph): boolean =>
   dependencies.components(SEARCHES.at(-1)!.edgeFilter).cyclicComponents.length > 0;
 
-/** True if the history has any isolation anomaly. Cheaper than `isolationOf`, which classifies them. */
+/**
+ * Returns true if the history has any isolation anomaly. This is cheaper than `isolationOf`, which
+ * also classifies the anomalies.
+ */
 export const hasAnomaly = (
   transactions: readonly RecordedTransaction[],
   records: Records,
@@ -102,7 +122,7 @@ export function isolationOf(
   for (const found of [
     ...cyclic.filter(isWorse),
     ...lost,
-    ...cyclic.filter((one) => !isWorse(one)),
+    ...cyclic.filter((anomaly) => !isWorse(anomaly)),
   ])
     note(found);
   return {
@@ -155,15 +175,15 @@ function lostUpdates(
 ): (readonly DependencyEdge[])[] {
   const updated = new Map<string, number>();
   const lost = new Map<string, readonly DependencyEdge[]>();
-  transactions.forEach((transaction, one) => {
+  transactions.forEach((transaction, current) => {
     for (const version of updatesOf(transaction)) {
       if (twice.has(version) || lost.has(version)) continue;
       const other = updated.get(version);
-      updated.set(version, one);
+      updated.set(version, current);
       if (other === undefined) continue;
       lost.set(version, [
-        { from: other, to: one, kind: KIND.rw },
-        { from: one, to: other, kind: KIND.rw },
+        { from: other, to: current, kind: KIND.rw },
+        { from: current, to: other, kind: KIND.rw },
       ]);
     }
   });
@@ -171,7 +191,7 @@ function lostUpdates(
 }
 
 /** A pseudo-process that stands for all processes, used for the real-time order. No real process can have this name. */
-const ALL = '\u0000all';
+const ALL_PROCESSES = '\u0000all';
 
 /** Adds process-order and real-time edges: a transaction precedes those that begin after it ends. */
 function addOrders(
@@ -192,9 +212,9 @@ function addOrders(
     const { process } = transactions[by]!;
     for (const [whose, kind] of [
       [process, KIND.process],
-      [ALL, KIND.realTime],
+      [ALL_PROCESSES, KIND.realTime],
     ] as const) {
-      if (whose === ALL && !isTimed) continue;
+      if (whose === ALL_PROCESSES && !isTimed) continue;
       const before = over.get(whose);
       if (!ends) {
         if (before !== undefined) graph.add(before, by, KIND.onward);
@@ -229,6 +249,6 @@ function anomalyOf(
   const operations = cycle
     .map(({ from }) => transactions[from]!)
     .toSorted((a, b) => a.completeIndex - b.completeIndex)
-    .map((each) => each.at);
+    .map((transaction) => transaction.at);
   return { name, count: 1, operations, edges };
 }

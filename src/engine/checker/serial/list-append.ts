@@ -1,7 +1,10 @@
 /**
- * Analyses list-append transactions, which append unique elements and read whole lists (Elle §4, VLDB 2020). A
- * read reveals the order of all earlier appends, so every dependency is known and an acyclic graph implies a valid
- * order. Unread elements are ordered after all read ones.
+ * Analyses list-append transactions, which append unique elements to lists and read whole lists
+ * (Elle §4, VLDB 2020).
+ *
+ * A read reveals the order of all earlier appends to its list, so the longest read of each list
+ * gives the order of that list's writes. Every dependency is therefore known, and an acyclic graph
+ * implies a valid order. Elements that were never read are ordered after all elements that were.
  */
 import { firstUnder } from '../../history/recorded.ts';
 import type { ReadAnomaly } from './anomalies.ts';
@@ -59,8 +62,8 @@ export class ListAppendAnalysis {
 
   private noteDirtyUpdates({ elements, longestRead }: List): void {
     let failed = NOBODY;
-    for (const each of longestRead) {
-      const by = elements.get(valueKeyOf(each))?.writer ?? NOBODY;
+    for (const value of longestRead) {
+      const by = elements.get(valueKeyOf(value))?.writer ?? NOBODY;
       const type = this.transactions[by]?.type;
       if (type === 'fail') failed = by;
       if (type !== 'ok' || failed === NOBODY) continue;
@@ -74,8 +77,8 @@ export class ListAppendAnalysis {
     if (!list) {
       const first = (firstUnder(this.initialState, key) ?? []) as readonly unknown[];
       const elements = new Map(
-        first.map((each, listIndex) => [
-          valueKeyOf(each),
+        first.map((value, listIndex) => [
+          valueKeyOf(value),
           { writer: NOBODY, isFinalAppend: true, listIndex },
         ]),
       );
@@ -126,8 +129,8 @@ export class ListAppendAnalysis {
   }
 
   /**
-   * True if `returned` and the longest list read so far agree: one is a prefix of the other. Keeps the longer of the
-   * two.
+   * Returns true if `returned` agrees with the longest list read so far, which means that one is a
+   * prefix of the other. In that case, the longer of the two is kept as the longest read.
    */
   private agreesWithLongest(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longestRead } = list;
@@ -206,7 +209,7 @@ export class ListAppendAnalysis {
 
   addDependencies(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
-      const writers = list.longestRead.map((each, place) => this.writerOf(list, each, place));
+      const writers = list.longestRead.map((value, place) => this.writerOf(list, value, place));
       // `written[i]` is the last transaction known to have appended an element at or before index `i`.
       const written: number[] = [];
       let last = NOBODY;
@@ -237,8 +240,8 @@ export class ListAppendAnalysis {
   }
 
   /**
-   * The transaction that appended the element at index `place`. `NOBODY` if that transaction did not commit, or if the
-   * element already appears earlier in the list.
+   * Returns the transaction that appended the element at index `place`. Returns `NOBODY` if that
+   * transaction did not commit, or if the element already appears earlier in the list.
    */
   private writerOf({ elements }: List, name: unknown, place: number): number {
     const element = elements.get(valueKeyOf(name));
@@ -257,4 +260,4 @@ export class ListAppendAnalysis {
 }
 
 const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
-  a.length === b.length && a.every((each, place) => valueKeyOf(each) === valueKeyOf(b[place]));
+  a.length === b.length && a.every((value, place) => valueKeyOf(value) === valueKeyOf(b[place]));
