@@ -1,6 +1,7 @@
 /**
- * Per-session state for the four session guarantees. For each key and guarantee, it holds the oldest version that a
- * later read may return, or several such versions if they are concurrent.
+ * The state that the session checker (sessions.ts) keeps for each session. For each key and each of
+ * the four session guarantees, it holds a "floor": the oldest version that a later read may return.
+ * A key has several floors if those versions are concurrent.
  */
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
@@ -8,15 +9,22 @@ import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 /** A lower bound for a session's reads of one key: they must not return anything older than `version`. */
 export interface VersionFloor {
   readonly version: VersionId;
-  /** If the session depends on `version` only through another session's write, that write. Otherwise null. */
+  /**
+   * The write of another session through which this session came to depend on `version`. It is null
+   * if the dependency is direct.
+   */
   readonly viaWrite: VersionId | null;
-  /** Links to another `VersionFloor` for the same key. A key has several if its versions are concurrent. */
+  /**
+   * The next `VersionFloor` for the same key, in a linked list. A key has several floors if their
+   * versions are concurrent.
+   */
   readonly nextConcurrent: VersionFloor | undefined;
 }
 
 /**
- * How one version's age compares with another's. There are two results for "older": `values` if the values that clients
- * saw prove it, and `versions` if only the servers' version order does.
+ * How the age of one version compares with the age of another. There are two results for "older":
+ * `values` if the values that clients saw prove it, and `versions` if only the servers' version
+ * order shows it.
  */
 type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
@@ -34,7 +42,10 @@ export class GuaranteeState {
   violations = 0;
   firstViolation: SessionViolation | null = null;
   readonly guarantee: Guarantee;
-  /** By key, the oldest version that this session may still read. Entries are immutable, so clones can share them. */
+  /**
+   * For each key, the oldest version that this session may still read. The entries are immutable,
+   * so clones can share them.
+   */
   private floors: (VersionFloor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {
@@ -83,7 +94,10 @@ const linked = (nextConcurrent: VersionFloor | undefined, floor: VersionFloor): 
     ? floor
     : { version: floor.version, viaWrite: floor.viaWrite, nextConcurrent };
 
-/** A session's reads and writes, in order. Packed as numbers, because objects would slow the GC in long runs. */
+/**
+ * The reads and writes of a session, in order. They are packed as numbers, because objects would
+ * slow down garbage collection in long runs.
+ */
 class AccessLog {
   length = 0;
   /**
@@ -117,7 +131,10 @@ class AccessLog {
 
 export class SessionState {
   accesses = new AccessLog();
-  /** Version vector: how many of each client's reads and writes are in this session's causal past. */
+  /**
+   * A version vector that gives, for each client, the number of its reads and writes that are in
+   * this session's causal past.
+   */
   causalPast: number[] = [];
   readonly guarantees: Readonly<Record<Guarantee, GuaranteeState>>;
   /** The per-guarantee states in `guarantees` as an array, because every read iterates over them. */

@@ -1,16 +1,21 @@
 /**
- * Checks the session guarantees (Terry et al. 1994) online, with one session per client. Any reply that names the
- * version it saw counts as a read, including updates. A read of version v of key k violates:
- * - read your writes, if v is older than this session's acknowledged write of k
- * - monotonic reads, if v is older than a version of k that this session has read
- * - monotonic writes, if the session has read a write w whose author had earlier written a newer k
- * - writes follow reads, if w's author had earlier read a newer k
+ * Checks the session guarantees (Terry et al. 1994) online, with one session per client. Any reply
+ * that names the version it saw counts as a read, including the reply to an update. A read that
+ * returns version v of key k violates:
+ * - read your writes, if v is older than this session's acknowledged write of k;
+ * - monotonic reads, if v is older than a version of k that this session has read;
+ * - monotonic writes, if this session has read a write w, and the author of w had earlier written a
+ *   version of k that is newer than v;
+ * - writes follow reads, if the author of such a w had earlier read a version of k that is newer
+ *   than v.
  *
- * The last two need a version vector per session and cost O(readers x accesses), so they are checked only for the
- * first 32 clients (which include those the user controls) and are unknown for the rest.
+ * The last two checks need a version vector per session and cost O(readers x accesses). They are
+ * therefore made only for the first 32 clients, which include the clients that the user controls.
+ * For all other clients, the verdict is unknown.
  *
- * "Older" comes from update ancestry, or else from the servers' version order (basis "versions"); without either
- * the read is undecided. Concurrent versions are not older.
+ * A version is "older" than another if the other was derived from it by updates. Failing that, the
+ * servers' version order decides (the basis is then "versions"). If neither applies, the read is
+ * undecided. A concurrent version is not older.
  */
 import { ByKey } from '../history/by-key.ts';
 import { ByOperation } from '../history/by-operation.ts';
@@ -23,21 +28,27 @@ import { SessionState, perGuarantee } from './session-state.ts';
 import type { CompareVersions, GuaranteeState } from './session-state.ts';
 import type { SessionStatus, SessionViolation } from './verdict.ts';
 
-/** The servers' version order: negative if `a` is older than `b`; 0 or undefined if unknown. */
+/**
+ * Compares two versions by the servers' version order. The result is negative if `a` is older than
+ * `b`, and 0 or undefined if the order is unknown.
+ */
 export type VersionOrder = (a: VersionId, b: VersionId) => number | undefined;
 
 /**
  * Only this many clients have their reads checked for "monotonic writes" and "writes follow reads", because those
  * checks are costly.
  */
-const READERS = 32;
+const MAX_TRACKED_READERS = 32;
 
 export class SessionChecker {
   private readonly order: VersionOrder;
   private readonly readers: number;
   private lineage = new Lineage();
   private sessions: SessionState[] = [];
-  /** Copy-on-write flags: true if a session's state is not shared with a clone. */
+  /**
+   * For each session, true if its state is not shared with a clone and can be changed in place
+   * (copy-on-write).
+   */
   private ownsSession: boolean[] = [];
   private keyIndexes = new ByKey<number>();
   private keyCount = 0;
@@ -45,7 +56,7 @@ export class SessionChecker {
   private sessionPositionOfWrite = new ByOperation<number>();
   private foundViolations = new ChunkedList<SessionViolation>();
 
-  constructor(order: VersionOrder = () => undefined, readers = READERS) {
+  constructor(order: VersionOrder = () => undefined, readers = MAX_TRACKED_READERS) {
     this.order = order;
     this.readers = readers;
   }
@@ -55,15 +66,15 @@ export class SessionChecker {
     const { client, op } = record;
     if (event.type === 'invoke') {
       if (op.f !== 'read') this.recordInvocation(record);
-      return NOTHING;
+      return NO_VIOLATIONS;
     }
-    if (event.type !== 'ok') return NOTHING;
+    if (event.type !== 'ok') return NO_VIOLATIONS;
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
     if (event.f !== 'read' && seen !== undefined) this.lineage.setParent(record.id, seen);
     // A compare-and-set is not a read: its `seen` is only the version that it expected.
     const broken =
-      seen === undefined || op.f === 'cas' ? NOTHING : this.checkRead(event, client, key, seen);
+      seen === undefined || op.f === 'cas' ? NO_VIOLATIONS : this.checkRead(event, client, key, seen);
     if (event.f !== 'read') this.recordWrite(client, key, record.id);
     return broken;
   }
@@ -92,7 +103,10 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** When cloning a whole simulation, pass the clone's version `order`. By default, the copy shares this checker's. */
+  /**
+   * Returns a copy of the checker. When cloning a whole simulation, pass the version `order` of the
+   * cloned simulation. By default, the copy uses this checker's order.
+   */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();
@@ -113,7 +127,7 @@ export class SessionChecker {
     version: VersionId,
   ): readonly SessionViolation[] {
     const session = this.writableSession(client);
-    let broken = NOTHING;
+    let broken = NO_VIOLATIONS;
     for (const guaranteeState of session.guaranteeList) {
       const violation = this.checkGuarantee(guaranteeState, event, client, key, version);
       if (!violation) continue;
@@ -148,7 +162,7 @@ export class SessionChecker {
     if (write === INITIAL || author === client || client >= this.readers) return;
     const until = this.sessionPositionOfWrite.get(write);
     if (until === undefined) return;
-    const { accesses } = this.at(author) ?? NOBODY;
+    const { accesses } = this.at(author) ?? EMPTY_SESSION;
     const { guarantees, causalPast } = session;
     for (let i = causalPast[author] ?? 0; i < until; i++) {
       const guaranteeState = accesses.isWrite(i)
@@ -237,5 +251,5 @@ export class SessionChecker {
   }
 }
 
-const NOTHING: readonly SessionViolation[] = [];
-const NOBODY = new SessionState();
+const NO_VIOLATIONS: readonly SessionViolation[] = [];
+const EMPTY_SESSION = new SessionState();

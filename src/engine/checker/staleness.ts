@@ -1,6 +1,7 @@
 /**
- * Measures read staleness from the returned values alone, so that modes are comparable. A read is stale if another
- * write began after its value was written, and ended before the read began.
+ * Measures how stale each read is. It uses only the values that reads return, so the results are
+ * comparable between protocols. A read is stale if another write began after the returned value was
+ * written, and ended before the read began.
  */
 import { firstWhere } from '../bisect.ts';
 import { ByKey } from '../history/by-key.ts';
@@ -11,9 +12,9 @@ import { INITIAL } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 
 export interface Staleness {
-  /** Number of newer acknowledged writes that the read missed; 0 means fresh. */
+  /** The number of newer acknowledged writes that the read missed. It is 0 for a fresh read. */
   readonly k: number;
-  /** Time from the acknowledgement of the first missed write to the start of the read. */
+  /** The time from the acknowledgement of the first missed write to the start of the read. */
   readonly t: Micros;
 }
 
@@ -36,12 +37,15 @@ export class StalenessMeter {
     return staleness(this.writes.get(service, key), record, finishOf(event.version, lookup));
   }
 
-  /** The confirmed writes of the key that `record` concerns, in the order of their confirmation. */
+  /**
+   * Returns the confirmed writes to the same key as the given operation, in the order of their
+   * confirmation.
+   */
   confirmedWrites({ service, op }: OperationRecord): Growing<OperationRecord> | undefined {
     return this.writes.get(service, op.key);
   }
 
-  /** The newest of the acknowledged writes that a stale read missed. */
+  /** Returns the newest of the acknowledged writes that a stale read missed. */
   newestMissed(read: OperationRecord, lookup: Lookup): OperationRecord | undefined {
     const writes = this.writes.get(read.service, read.op.key);
     if (!writes || !read.seen) return undefined;
@@ -63,7 +67,10 @@ export class StalenessMeter {
   }
 }
 
-/** Event index at which a version's write was acknowledged; Infinity if it never was. */
+/**
+ * Returns the index of the event at which a version's write was acknowledged, or Infinity if it
+ * never was.
+ */
 function finishOf(version: OperationId, lookup: Lookup): number {
   if (version === INITIAL) return -Infinity;
   const write = lookup(version);

@@ -4,14 +4,20 @@ import type { RecordedOperation } from '../history/recorded.ts';
 export interface MicroOperation {
   readonly f: 'r' | 'w' | 'append';
   readonly key: string;
-  /** The value written or read. For a read, null means unwritten or unknown. */
+  /**
+   * The value that was written or read. For a read, null means that the key was never written or
+   * that the result is unknown.
+   */
   readonly value: unknown;
 }
 
 export interface RecordedTransaction {
   readonly at: number;
   readonly process: number | string;
-  /** `info` means that the outcome and the read results are unknown. */
+  /**
+   * The outcome, in Jepsen's terms. `info` means that the outcome and the results of the reads are
+   * unknown.
+   */
   readonly type: 'ok' | 'fail' | 'info';
   readonly microOperations: readonly MicroOperation[];
   /** Event indices of invocation and completion. `completeIndex` is Infinity if the outcome is unknown. */
@@ -19,7 +25,7 @@ export interface RecordedTransaction {
   readonly completeIndex: number;
 }
 
-const SHORT: Readonly<Record<string, MicroOperation['f']>> = {
+const SHORT_NAMES: Readonly<Record<string, MicroOperation['f']>> = {
   r: 'r',
   read: 'r',
   w: 'w',
@@ -42,16 +48,19 @@ export function transactionOf(operation: RecordedOperation): RecordedTransaction
   const microOperations = rawSteps.map(([f, key, value]): MicroOperation => {
     // If the whole transaction has a key, use it as a prefix for the keys that its steps access.
     const name = of === null ? String(key) : `${of}/${String(key)}`;
-    return { f: SHORT[String(f)]!, key: name, value: value ?? null };
+    return { f: SHORT_NAMES[String(f)]!, key: name, value: value ?? null };
   });
   return { at, process, type, microOperations, invokeIndex, completeIndex };
 }
 
-/** A Map key for `value`, such that structurally equal values share one key. */
+/** Converts `value` to a key for a Map, so that structurally equal values get the same key. */
 export const valueKeyOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
 
-/** The versions that a transaction read and then overwrote or appended to, as JSON of [key, value]. */
+/**
+ * Returns the versions that a transaction read and then overwrote or appended to, each as the JSON
+ * of [key, value].
+ */
 export function updatesOf({ type, microOperations }: RecordedTransaction): readonly string[] {
   if (type !== 'ok') return [];
   const seen = new Map<string, unknown>();

@@ -1,3 +1,13 @@
+/**
+ * Checks an imported history of transactions on lists or registers, and finds the strongest
+ * isolation level that it satisfies.
+ *
+ * It first looks for anomalies in the graph of dependencies between transactions (serial/). That is
+ * enough if the history reveals the order of all writes, as a history of list appends does.
+ * Otherwise the graph can miss violations, so it also searches for a valid order of the
+ * transactions (search/).
+ */
+
 import { firstWhere } from '../bisect.ts';
 import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
@@ -24,22 +34,28 @@ export interface IsolationJudgement extends Judgement {
    */
   readonly why?: 'undecided';
   readonly anomalies: readonly Anomaly[];
-  /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
+  /**
+   * The strongest isolation level that is not ruled out, or null if all levels are. It is absent if
+   * the verdict is unknown.
+   */
   readonly holds?: Isolation | null;
   /** Set if the isolation level in `holds` was neither ruled out nor confirmed by finding a valid order. */
   readonly isUnproven?: true;
 }
 
 /** In a history with more operations than this, skip the search for the event that causes the first violation. */
-const MOST_TO_DATE = 20_000;
-const STEPS_TO_DATE = 100_000;
-/** A proof without a cycle to follow is shown only up to this many transactions. */
-const MOST_TO_SHOW = 50;
+const MAX_OPERATIONS_TO_LOCATE = 20_000;
+const MAX_STEPS_TO_LOCATE = 100_000;
+/**
+ * A proof that has no cycle for the user to follow is shown only if it has at most this many
+ * transactions.
+ */
+const MAX_TRANSACTIONS_TO_SHOW = 50;
 
 export const isTransactional = (model: RecordedModel): boolean =>
   model === 'list-append' || model === 'rw-register';
 
-const recordsOf = (
+const analysisOf = (
   { model, init }: RecordedHistory,
   transactions: readonly RecordedTransaction[],
 ) =>
@@ -84,15 +100,15 @@ function judgeByGraphAndSearch(
   const { model, init, events, isUntimed = false } = history;
   const operations = operationsOf(events);
   const transactions = operations.map(transactionOf);
-  const records = recordsOf(history, transactions);
+  const records = analysisOf(history, transactions);
   const { length } = operations;
   const judged = { model, operations: length, steps: length, firstBad: null, witness: null };
   if (records instanceof ListAppendAnalysis && !records.hasUniqueAppends) {
     return { ...judged, verdict: 'unknown', why: 'undecided', anomalies: [] };
   }
   const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);
-  // If every key's version order is known (`isWhole`), then so is every dependency. An acyclic graph then proves that a
-  // valid order exists, and no search is needed.
+  // If the order of every key's versions is known, then so is every dependency. An acyclic graph
+  // then proves that a valid order exists, and no search is needed.
   const isUnambiguous = records instanceof ListAppendAnalysis || records.hasTotalOrder;
   const strongestLevel = (most: Isolation | null) =>
     isUnambiguous ? { holds: most } : strongestSatisfied(transactions, init, most);
@@ -146,23 +162,23 @@ function strongestSatisfied(
 function firstBadOf(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],
-  isWhole: boolean,
+  isGraphComplete: boolean,
 ): number | null {
   const { events, isUntimed } = history;
-  if (isUntimed || operations.length > MOST_TO_DATE) return null;
+  if (isUntimed || operations.length > MAX_OPERATIONS_TO_LOCATE) return null;
   const firstBad = firstWhere(0, events.length - 1, (until) => {
     const known = operationsUntil(operations, until).map(transactionOf);
-    return hasAnomaly(known, recordsOf(history, known));
+    return hasAnomaly(known, analysisOf(history, known));
   });
-  if (isWhole) return firstBad;
+  if (isGraphComplete) return firstBad;
   // The dependency graph is incomplete and may have missed an earlier violation, so search before `firstBad`.
   const before = { ...history, events: events.slice(0, firstBad) };
-  const options = { maxSteps: STEPS_TO_DATE, explained: false };
+  const options = { maxSteps: MAX_STEPS_TO_LOCATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;
 }
 
 export function witnessOf({ operations, edges }: Anomaly): Witness | null {
-  if (edges.length === 0 && operations.length > MOST_TO_SHOW) return null;
+  if (edges.length === 0 && operations.length > MAX_TRANSACTIONS_TO_SHOW) return null;
   return {
     operations: operations.toSorted((a, b) => a - b),
     edges,

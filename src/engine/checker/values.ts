@@ -1,6 +1,7 @@
 /**
- * Checks amounts and declines against the data type. The linearizability checker compares only version ids, so by
- * itself it would accept a payment that adds, or a service that declines everything.
+ * Checks that the amounts in replies, and the decisions to decline, agree with the data type. The
+ * linearizability checker compares only version ids. On its own, it would accept a payment that
+ * increases the balance, or a service that declines everything.
  */
 import type { ByKey } from '../history/by-key.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
@@ -13,7 +14,9 @@ import type { Violation, WrongValue } from './verdict.ts';
 /** The sequential specification of one key. */
 export interface ValueRules {
   readonly initial: number;
-  /** Null if the change must be declined. */
+  /**
+   * Returns the content after applying `change` to `seen`, or null if the change must be declined.
+   */
   readonly change: (seen: Content, change: Change) => Content | null;
 }
 
@@ -23,7 +26,10 @@ const compare = (
   actual: number | null,
 ): WrongValue | null => (expected === actual ? null : { kind, expected, actual });
 
-/** Keys without rules are not checked. */
+/**
+ * Returns a violation if a successful operation shows an impossible amount, or was wrongly accepted
+ * or declined. Keys that have no entry in `rulesByKey` are not checked.
+ */
 export function checkValues(
   event: HistoryEvent,
   rulesByKey: ByKey<ValueRules> | undefined,
@@ -44,10 +50,12 @@ function checkSeen(
 ): WrongValue | null {
   if (seen.id === INITIAL) return compare('invented', rules.initial, seen.data);
   const op = history.operation(seen.id)?.op;
-  // A version that nobody wrote is left to the linearizability checker.
+  // Skip a version that nobody wrote, because the linearizability checker reports it.
   if (!op || op.f === 'read') return null;
   if (op.f !== 'update') return compare('invented', op.data, seen.data);
-  // One update may have several amounts: a retry or a replay keeps its id, and may start from another balance.
+  // An update has no single expected amount, because a retry or a replay keeps the update's id but
+  // may start from another balance. Check it only if the run of a user's protocol has attached an
+  // expected amount to the value (`derived` or `appliedOnce`).
   if (seen.derived !== undefined) return compare('invented', seen.derived, seen.data);
   return seen.appliedOnce === undefined ? null : compare('result', seen.appliedOnce, seen.data);
 }

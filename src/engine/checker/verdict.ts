@@ -3,6 +3,7 @@ import type { ClientId, Key, Micros, OperationId, VersionId } from '../model.ts'
 /** The result of a check. `unknown` must never be displayed as a pass. */
 export type Verdict = 'ok' | 'violated' | 'unknown';
 
+/** The reason why one operation must come before another. */
 export type EdgeWhy = 'real-time' | 'reads-from' | 'session' | 'overwrite' | 'update';
 
 export interface Violation {
@@ -16,7 +17,7 @@ export interface Violation {
    */
   readonly kind: 'fork' | 'stale' | 'backwards' | 'thin-air' | 'order';
   readonly key: Key;
-  /** Index of the history event at which the violation became certain. */
+  /** The index of the history event at which the violation became certain. */
   readonly at: number;
   readonly time: number;
   readonly blame: OperationId;
@@ -33,13 +34,16 @@ export interface Violation {
     readonly why: EdgeWhy;
   }[];
   readonly basis: 'values' | 'versions' | 'state';
-  /** Set on a `thin-air` violation whose amount, rather than its version, is impossible. */
+  /**
+   * The details of the wrong amount. It is set on a `thin-air` violation in which the amount is
+   * impossible, rather than the version.
+   */
   readonly wrongValue?: WrongValue;
 }
 
 export interface WrongValue {
   /**
-   * - `invented`: a version was shown with another amount than it has.
+   * - `invented`: a version was returned with an amount that differs from its real amount.
    * - `result`: a write or update left the wrong amount.
    * - `decline`: a payment was declined although the balance, `actual`, covers it.
    * - `overdraft`: a payment was accepted although the balance, `expected`, does not cover it.
@@ -87,7 +91,10 @@ export type SessionStatus = Readonly<
     Guarantee,
     {
       readonly verdict: Verdict;
-      /** Number of reads checked against the guarantee, and how many were inconclusive or violated it. */
+      /**
+       * The number of reads that were checked against the guarantee. The next two fields count the
+       * reads among them that were inconclusive, and that violated the guarantee.
+       */
       readonly checked: number;
       readonly undecided: number;
       readonly violations: number;

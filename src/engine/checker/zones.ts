@@ -1,14 +1,25 @@
 /**
- * Clusters and blocks describe when each version of a register was current. Times are event indices.
+ * The data structures of the live linearizability checker (register.ts). They describe when each
+ * version of a register must have been current. All times are event indices.
  *
- * A version's cluster is its write plus the operations that returned it. A successful read-modify-write chains its
- * cluster directly after the one it saw; such a chain is a block. With f the earliest completion and s the latest
- * invocation, a history is linearizable iff no two blocks U, V have f_U < s_V and f_V < s_U, and within a block no
- * later cluster completed before an earlier one started (Gibbons & Korach 1997; online: Golab, Li, Shah 2011).
+ * A version's "cluster" consists of its write and the operations that returned it. A successful
+ * read-modify-write chains its own cluster directly after the cluster of the version that it read.
+ * Such a chain of clusters is a "block".
+ *
+ * Let f be the earliest completion in a block, and s the latest invocation. A history is
+ * linearizable if and only if:
+ * - no two blocks U and V have both f_U < s_V and f_V < s_U, and
+ * - within a block, no operation of a later cluster completed before an operation of an earlier
+ *   cluster began.
+ *
+ * See Gibbons & Korach 1997 and, for the online form, Golab, Li & Shah 2011.
  */
 import type { OperationId, VersionId } from '../model.ts';
 
-/** Sentinel event indices. Small integers instead of infinities, so that JS engines store them unboxed. */
+/**
+ * `BEFORE` and `NOT_YET` are event indices that lie before and after every real event. They are
+ * small integers instead of infinities, so that JavaScript engines store them unboxed.
+ */
 export const BEFORE = -1;
 export const NOT_YET = 2 ** 30 - 1;
 
@@ -18,7 +29,7 @@ export const NOT_YET = 2 ** 30 - 1;
  */
 export interface Cluster {
   readonly version: VersionId;
-  /** Event index of the write's invocation; `BEFORE` for an initial value. */
+  /** The index of the event that invoked the write, or `BEFORE` for an initial value. */
   readonly invokeIndex: number;
   /** The write's outcome. An `unknown` write may take effect at any later time, or never. */
   writeOutcome: 'open' | 'ok' | 'unknown';
@@ -27,8 +38,8 @@ export interface Cluster {
   /** If a compare-and-set wrote this version, the version that it expected to replace. */
   readonly expectedVersion: VersionId | null;
   /**
-   * The id of this version's `Block` (a chain of successive updates). 0 if nothing has observed the version, in which
-   * case its write may not have taken effect.
+   * The id of this version's `Block` (a chain of successive updates). It is 0 if no operation has
+   * observed the version, in which case its write may not have taken effect.
    */
   chainId: number;
   firstCompletionIndex: number;
@@ -38,6 +49,10 @@ export interface Cluster {
   lastInvokedOp: OperationId;
 }
 
+/**
+ * A chain of versions that are linked by updates, with the earliest completion and the latest
+ * invocation among their operations.
+ */
 export interface Block {
   readonly id: number;
   tail: VersionId;

@@ -2,8 +2,9 @@ import type { Micros } from '../model.ts';
 import type { OperationRecord } from './history.ts';
 
 /**
- * The time at which a reply's data was up to date; undefined if the reply has no `age`. The age is subtracted from the
- * invocation time, so that network delay cannot make the data look fresher.
+ * Returns the time at which the data in a reply was known to be up to date, or undefined if the
+ * reply has no `age`. The age is subtracted from the time of the invocation, so that network delay
+ * cannot make the data look fresher than it is.
  */
 export function asOf({ invokedAt, reply }: OperationRecord): Micros | undefined {
   return reply?.age === undefined ? undefined : invokedAt - reply.age;

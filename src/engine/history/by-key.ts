@@ -1,9 +1,12 @@
-/** A map keyed by (service, key). Nested maps are cheaper than joining the names on every event. */
+/**
+ * A map whose keys are pairs of a service and a key. It uses nested maps, which is cheaper than
+ * joining the two names on every event.
+ */
 import type { Key } from '../model.ts';
 
 export class ByKey<T> {
   private readonly services = new Map<string, Map<Key, T>>();
-  /** Cache of the last service looked up; most runs have only one. */
+  /** A cache of the service that was looked up last. Most runs have only one service. */
   private lastLookup: { readonly service: string; readonly keys: Map<Key, T> } | null = null;
 
   get(service: string, key: Key): T | undefined {

@@ -1,6 +1,7 @@
 /**
- * A copy-on-write map keyed by operation or version id. Nearby ids are stored together in fixed-size tiles, to limit
- * copying and CPU cache misses.
+ * A map whose keys are operation ids or version ids, and that is cheap to clone. Clones share their
+ * storage, which is copied on write. Nearby ids are stored together in fixed-size tiles, to limit
+ * both copying and CPU cache misses.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';
@@ -10,7 +11,10 @@ const ORDINAL_BITS = 4;
 const EMPTY = Array.from({ length: 1 << (CLIENT_BITS + ORDINAL_BITS) }, () => undefined);
 
 interface Tile<T> {
-  /** Copy-on-write token of the map that owns this tile. Any other map must copy it before writing. */
+  /**
+   * A token that identifies the map that owns this tile. Any other map must copy the tile before
+   * writing to it.
+   */
   readonly ownerToken: object;
   readonly items: (T | undefined)[];
 }

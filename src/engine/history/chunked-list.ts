@@ -1,12 +1,17 @@
-/** An append-mostly list that is cheap to clone. Clones share their chunks, which are copied on write. */
+/** The base-2 logarithm of the number of items in a chunk. */
 const CHUNK_BITS = 8;
-const CHUNK = 1 << CHUNK_BITS;
+const CHUNK_SIZE = 1 << CHUNK_BITS;
 
+/** A read-only view of a `ChunkedList`, to which the owner may still append. */
 export type Growing<T> = Pick<ChunkedList<T>, 'length' | 'at' | 'items'>;
 
+/**
+ * A list that is cheap to clone, for data that is mostly appended to. The items are stored in
+ * fixed-size chunks. Clones share their chunks, and a shared chunk is copied on write.
+ */
 export class ChunkedList<T> {
   length = 0;
-  /** The last, partial chunk: the items from `tailStartIndex` on. */
+  /** The last chunk, which is not full yet. It holds the items from `tailStartIndex` on. */
   private tail: T[] = [];
   private tailStartIndex = 0;
   private ownsTail = true;
@@ -19,7 +24,7 @@ export class ChunkedList<T> {
     this.writableTail().push(item);
     this.cachedArray = null;
     this.length++;
-    if (this.tail.length < CHUNK) return;
+    if (this.tail.length < CHUNK_SIZE) return;
     this.fullChunks.push(this.tail);
     this.ownsChunk.push(true);
     this.tail = [];
@@ -28,7 +33,7 @@ export class ChunkedList<T> {
 
   at(index: number): T | undefined {
     if (index >= this.tailStartIndex) return this.tail[index - this.tailStartIndex];
-    return this.fullChunks[index >> CHUNK_BITS]?.[index & (CHUNK - 1)];
+    return this.fullChunks[index >> CHUNK_BITS]?.[index & (CHUNK_SIZE - 1)];
   }
 
   set(index: number, item: T): void {
@@ -43,7 +48,7 @@ export class ChunkedList<T> {
       this.fullChunks[chunk] = this.fullChunks[chunk]!.slice();
       this.ownsChunk[chunk] = true;
     }
-    this.fullChunks[chunk]![index & (CHUNK - 1)] = item;
+    this.fullChunks[chunk]![index & (CHUNK_SIZE - 1)] = item;
   }
 
   /** All items as an immutable snapshot, cached until the list changes. */

@@ -1,6 +1,7 @@
 /**
- * The only input of the checkers: client-side operations in real-time order. Events in the same microsecond are
- * ordered by `index`, the order in which they were recorded.
+ * The types of a run's history: the operations as the clients saw them, in real-time order. The
+ * history is the only input of the checkers. Events in the same microsecond are ordered by `index`,
+ * the order in which they were recorded.
  */
 import type {
   ClientId,
@@ -16,23 +17,29 @@ import type {
 } from '../model.ts';
 
 /**
- * One client operation and its interval; `outcome` is null while it is open. The recorder always writes every
- * field, so that all records have one object shape, which is much faster.
+ * One client operation, from its invocation to its completion. `outcome` is null while the
+ * operation is open. The recorder always writes every field, so that all records have the same
+ * object shape, which makes the JavaScript engine much faster.
  */
 export interface OperationRecord {
   readonly id: OperationId;
   readonly client: ClientId;
-  /** Jepsen-style process id, which changes after an unknown outcome. */
+  /**
+   * The client's process id, as in Jepsen. It changes after each operation with an unknown outcome.
+   */
   readonly process: number;
   readonly service: string;
   readonly op: Operation;
-  /** Index of the invocation among all history events. */
+  /** The index of the invocation among all events of the history. */
   readonly invokedIndex: number;
   readonly invokedAt: Micros;
   readonly deadline: Micros;
-  /** Index of the client's site at invocation. */
+  /** The index of the site at which the client was when it invoked the operation. */
   readonly place: number;
-  /** True if issued by an `invoke` intervention (the user or a script) instead of the workload. */
+  /**
+   * True if an `invoke` intervention (from the user or a script) issued the operation, and false if
+   * the background workload did.
+   */
   readonly byHand: boolean;
   /** The replica that the request was first sent to, as an index within its service. */
   readonly replica: number;
@@ -60,13 +67,17 @@ export interface HistoryEvent {
   readonly f: 'read' | 'write' | 'update' | 'cas';
   readonly key: Key;
   readonly operation: OperationId;
-  /** The new version for a write, update or CAS; the returned version for an ok read. */
+  /**
+   * For a write, update or CAS, the new version. For a successful read, the version that was
+   * returned.
+   */
   readonly version?: VersionId | undefined;
   /** The version that a successful update read, or that a CAS expects (on its `invoke` and `ok` events). */
   readonly seen?: VersionId | undefined;
   readonly why?: Why | undefined;
 }
 
+/** Returns true if the operation got an answer, which includes being declined. */
 export function isServed(record: OperationRecord): boolean {
   return record.outcome === 'ok' || record.outcome === 'declined';
 }

@@ -1,10 +1,18 @@
-/** Prints a history's values: as JSON, except for those that JSON would write like another. */
+/**
+ * Prints the values of an imported history. Values are printed as JSON, except where JSON would
+ * make two different values look the same. Those are printed in EDN, the Clojure notation that
+ * Jepsen uses.
+ */
 
-/** Stands for a value that only EDN's notation tells from another, such as `:a` beside `"a"`. */
+/**
+ * Wraps the EDN text of a value that JSON cannot distinguish from another value, such as the
+ * keyword `:a` and the string `"a"`.
+ */
 export const asEdn = (text: string): unknown => ({ '#edn': text });
 
 const AS_EDN = /\{"#edn":("(?:[^"\\]|\\.)*")\}/g;
 
+/** Replaces each value that `asEdn` wrapped with its EDN text, within a JSON string. */
 export const withEdnShown = (json: string): string =>
   json.replace(AS_EDN, (_, text: string) => JSON.parse(text) as string);
 

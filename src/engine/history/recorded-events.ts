@@ -1,8 +1,14 @@
-/** Converts a run's operations to history events (model `update-register`) for exports and the offline checker. */
+/**
+ * Converts the operations of a run to the events of a `RecordedHistory` with the model
+ * `update-register`, for export to files and for the offline checker.
+ */
 import type { OperationRecord } from './history.ts';
 import type { RecordedEvent } from './recorded.ts';
 
-/** An operation's invocation, and its completion unless it is still open. */
+/**
+ * Returns an operation's invocation event and its completion event. The completion is null if the
+ * operation is still open.
+ */
 export function recordedEventsOf(
   record: OperationRecord,
 ): readonly [RecordedEvent, RecordedEvent | null] {

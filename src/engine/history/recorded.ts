@@ -1,6 +1,7 @@
 /**
- * Histories as stored in files, whether from this app, Jepsen or other tools. Values are plain data and process
- * names are arbitrary. An event's index is its time, so there are no ties.
+ * The types of a history as it is stored in a file, whether that file comes from this app, from
+ * Jepsen or from another tool. Values are plain data, and process names are arbitrary. An event's
+ * index serves as its time, so no two events are simultaneous.
  */
 
 /** The data model that a recorded system is checked against; the specifications are in `checker/`. */
@@ -23,13 +24,19 @@ export type RecordedModel =
   /** The two `eventual-` models guarantee only convergence, like Maelstrom's set, broadcast and counter workloads. */
   | 'eventual-set'
   | 'eventual-counter'
-  /** An exported run of CRDTs or multi-step payments. These are not registers, so linearizability is not checked. */
+  /**
+   * The model of an exported run of CRDTs or multi-step payments. These are not registers, so
+   * linearizability is not checked.
+   */
   | 'unchecked'
   /** The model name that earlier releases used when exporting CRDT histories. */
   | 'merging';
 
 export interface RecordedEvent {
-  /** The process (client). It has at most one open operation, and starts no more after an `info` (unknown outcome). */
+  /**
+   * The process (client) to which the event belongs. A process has at most one open operation, and
+   * starts no further operations after an `info` event (an unknown outcome).
+   */
   readonly process: number | string;
   /** `info` means an unknown outcome: the operation may take effect at any later time, or never. */
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
@@ -40,7 +47,10 @@ export interface RecordedEvent {
    * The key of the independent object (such as a register) that the event concerns; null if the history has only one.
    */
   readonly key: string | null;
-  /** A read made after the system was given time to settle (Jepsen's `:final? true`). */
+  /**
+   * Set on a read that was made after the system was given time to settle (Jepsen's `:final?
+   * true`).
+   */
   readonly isFinal?: true;
 }
 
@@ -49,7 +59,10 @@ export interface RecordedHistory {
   readonly model: RecordedModel;
   readonly init: unknown;
   readonly events: readonly RecordedEvent[];
-  /** Set if invocations were not recorded, so that event indices give only per-process order. */
+  /**
+   * Set if the invocations were not recorded. The event indices then give only the order within
+   * each process, and not the real-time order.
+   */
   readonly isUntimed?: true;
 }
 
@@ -61,14 +74,17 @@ function tableOf(value: unknown): Table | null {
     : null;
 }
 
-/** The initial value of `key`. `init` is either an object with a value per key, or one value for all keys. */
+/**
+ * Returns the initial value of `key`. `init` is either an object with a value for each key, or a
+ * single value for all keys.
+ */
 export function firstUnder(init: unknown, key: string | null): unknown {
   const table = key === null ? null : tableOf(init);
   return table ? (table[key!] ?? null) : init;
 }
 
 export interface RecordedOperation {
-  /** Index among the history's operations, in invocation order. */
+  /** The operation's index among all operations of the history, in order of invocation. */
   readonly index: number;
   readonly process: number | string;
   readonly f: string;

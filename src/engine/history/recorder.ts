@@ -1,6 +1,7 @@
 /**
- * Records a run's history: one record per operation, replaced on completion, and an event stream for the online
- * checkers. A single counter numbers the events, so equal timestamps still have a total order.
+ * Records the history of a run. It keeps one record per operation, which is replaced when the
+ * operation completes, and sends each event to listeners such as the online checkers. A single
+ * counter numbers the events, so that events with equal timestamps still have a total order.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, Micros, OperationId, Reply } from '../model.ts';
@@ -28,7 +29,7 @@ export class History {
     return this.operations.items;
   }
 
-  /** The operations that interventions invoked, rather than workloads. */
+  /** The operations that the user or a script issued, rather than the background workload. */
   get manualOperations(): readonly OperationRecord[] {
     return this.manualPositions.map((position) => this.operations.at(position)!);
   }
@@ -54,12 +55,14 @@ export class History {
     return position === undefined ? undefined : this.operations.at(position);
   }
 
-  /** Number of events recorded so far. Pass it to `operationAt` later to refer to this moment. */
+  /**
+   * The number of events recorded so far. Pass it to `operationAt` later to refer to this moment.
+   */
   get events(): number {
     return this.eventCount;
   }
 
-  /** An operation's record as it was after the first `events` events. */
+  /** Returns an operation's record as it was after the first `events` events. */
   operationAt(id: OperationId, events: number): OperationRecord | undefined {
     const record = this.operation(id);
     if (!record || record.invokedIndex >= events) return undefined;

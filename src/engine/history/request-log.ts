@@ -13,13 +13,25 @@ export interface UnsentRequest {
   readonly deadline: Micros;
 }
 
-/** What clients know about their requests, and the history does not record. */
+/**
+ * Records the facts about the clients' requests that the history omits: skipped requests, queueing
+ * and retries.
+ */
 export class RequestLog {
-  /** Requests that were due while their client was still waiting for another. */
+  /**
+   * The requests that were never sent, because their client was still waiting for an earlier
+   * request when they were due.
+   */
   readonly skipped: ChunkedList<UnsentRequest>;
-  /** When each operation that passed through the waiting room entered it. */
+  /**
+   * For each operation that was queued in the waiting room before being sent, the time at which it
+   * entered that queue.
+   */
   readonly queuedAt: ByOperation<Micros>;
-  /** Operations that were sent more than once, or that repeat an earlier one under a new id. */
+  /**
+   * The operations that were sent more than once, or that repeat an earlier operation under a new
+   * id.
+   */
   readonly retried: ByOperation<true>;
 
   constructor(original?: RequestLog) {

@@ -1,3 +1,11 @@
+/**
+ * Counts how many requests were answered, for each site and under three definitions of
+ * availability:
+ * - `total` counts the requests that a live replica received.
+ * - `sticky` also requires that the client's own replica was live.
+ * - `majority` also requires that the receiving replica could reach a majority.
+ */
+
 import { isServed } from '../history/history.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { clientOf } from '../model.ts';
@@ -5,7 +13,7 @@ import type { OperationId } from '../model.ts';
 import { MARK } from './measures.ts';
 import type { Availability, Measures } from './measures.ts';
 
-type Formal = 'total' | 'sticky' | 'majority';
+type AvailabilityDefinition = 'total' | 'sticky' | 'majority';
 type RequestCount = { answered: number; closed: number };
 const NO_OPERATION: OperationId = 0;
 const none = (): RequestCount => ({ answered: 0, closed: 0 });
@@ -16,7 +24,7 @@ export class AvailabilityMeter {
   private operations = { invoked: 0, ok: 0, declined: 0, failed: 0, unknown: 0 };
   private pendingCount = 0;
   private bySite: RequestCount[] = [];
-  private byDefinition: Record<Formal, RequestCount> = {
+  private byDefinition: Record<AvailabilityDefinition, RequestCount> = {
     total: none(),
     sticky: none(),
     majority: none(),
@@ -40,7 +48,10 @@ export class AvailabilityMeter {
     this.marksByClient[client] = ownReplicaLive ? MARK.sticky : 0;
   }
 
-  /** Called when a live replica receives the request. `majority` is true if it can reach a majority. */
+  /**
+   * Records that a live replica has received the request. `majority` is true if that replica can
+   * reach a majority.
+   */
   onRequest(id: OperationId, majority: boolean): void {
     const client = clientOf(id);
     // Ignore a request that its client is no longer waiting for, such as one that arrives after the client timed out.
@@ -108,6 +119,9 @@ function close(count: RequestCount, yes: boolean): void {
   if (yes) count.answered++;
 }
 
+/**
+ * Returns the site with the lowest share of answered requests, or null if no request has finished.
+ */
 export function worstPlace(
   byPlace: readonly Availability[],
 ): { readonly place: number; readonly share: number } | null {
@@ -120,6 +134,10 @@ export function worstPlace(
   return worst;
 }
 
+/**
+ * Returns the share of finished requests that were answered, over all sites, or null if no request
+ * has finished.
+ */
 export function overall(byPlace: readonly Availability[]): number | null {
   let yes = 0;
   let closed = 0;

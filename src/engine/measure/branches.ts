@@ -3,9 +3,16 @@ import type { ReplicaView } from '../kernel/ports.ts';
 
 type Replica = Pick<ReplicaView, 'protocol' | 'state' | 'journal'>;
 
+/**
+ * Returns the rank of the log branch that a replica is on. The rank is 0 if the log has not forked,
+ * and the branch with the highest rank survives.
+ */
 export const branchOf = (replica: Replica): number => replica.protocol.branches?.rank(replica) ?? 0;
 
-/** If a service's log has forked (split brain), keeps only the replicas on the surviving, highest-ranked fork. */
+/**
+ * Returns the replicas that are on the surviving, highest-ranked branch of a service's log. That is
+ * all of them unless the log has forked (split brain).
+ */
 export function onSurvivingBranch<R extends Replica>(replicas: readonly R[]): readonly R[] {
   const ranks = replicas.map(branchOf);
   const highest = Math.max(0, ...ranks);

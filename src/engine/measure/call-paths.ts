@@ -1,18 +1,28 @@
+/**
+ * Records the calls that one service makes to another on behalf of each client operation, so that a
+ * diagram can show them.
+ */
+
 import { ByOperation } from '../history/by-operation.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
 
-/** A diagram draws this many attempts of a call. A long outage brings many more, which are only counted. */
+/**
+ * The maximum number of attempts of a call whose times are kept for the diagram. A long outage
+ * causes many more attempts, and those are only counted.
+ */
 export const MAX_TIMED_ATTEMPTS = 6;
 
+/** One call from a service to another service, with all of its attempts. */
 export interface ServiceCallHop {
   readonly call: OperationId;
   readonly service: string;
   readonly act: string;
   readonly askedAt: Micros;
   readonly attempts: number;
-  /** When the first few attempts were made, up to `MAX_TIMED_ATTEMPTS`. */
+  /** The times of the first attempts, up to `MAX_TIMED_ATTEMPTS` of them. */
   readonly attemptTimes: readonly Micros[];
+  /** The time at which an attempt first timed out, or null if none has. */
   readonly silentAt: Micros | null;
   /** The first reply to this call that reached the calling service's leader, or null if none has yet. */
   readonly answer: { readonly yes: boolean; readonly at: Micros } | null;
@@ -50,7 +60,7 @@ export class CallPaths implements Observer {
       silentAt: null,
       answer: null,
     };
-    const hop = after(path[place] ?? first, answer, now);
+    const hop = updatedHop(path[place] ?? first, answer, now);
     this.hops.set(id, place < 0 ? [...path, hop] : path.with(place, hop));
   }
 
@@ -62,10 +72,10 @@ export class CallPaths implements Observer {
 }
 
 /**
- * Returns `hop` updated with the latest event of a call between services. `answer` is undefined for a retry, 'silent'
- * for a timeout, and otherwise the reply.
+ * Returns `hop` updated with the latest event of its call. `answer` is undefined for a new attempt,
+ * 'silent' for a timeout, and otherwise the reply.
  */
-function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
+function updatedHop(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) {
     const attemptTimes = [...hop.attemptTimes, now].slice(0, MAX_TIMED_ATTEMPTS);
     return { ...hop, attempts: hop.attempts + 1, attemptTimes };

@@ -1,6 +1,15 @@
 /**
- * Finds why a reply did not reflect a write (a cut link, a crash, lag and so on) by tracing the messages that carried
- * the write. If two updates both read the same version, the later one is treated as having missed the earlier.
+ * Finds the cause of a consistency violation: why a reply did not reflect a write, for example
+ * because of a cut link, a crash or replication lag.
+ *
+ * The tracker records faults and the progress of each write as the run goes. For a violation, it
+ * takes each replica that answered the read, and looks at the messages that carried the missed
+ * write towards that replica ("carriers"). If a carrier was dropped, still in flight, or
+ * overwritten on arrival, that gives the cause. If no carrier was sent, the tracker looks for a
+ * fault that separated the replica from the write's coordinator. If two updates both read the same
+ * version, the later update is treated as having missed the earlier one.
+ *
+ * Replicas are identified by their "slot", an index over the replicas of all services.
  */
 import type { Violation } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
@@ -34,22 +43,25 @@ interface Outage {
 }
 
 /** How long after a fault ends a failure detector may still consider a replica unreachable. */
-const SUSPICION: Micros = 1_000_000;
+const SUSPICION_DURATION: Micros = 1_000_000;
 
-/** Each kind of cause with the message outcomes that imply it, in order of precedence. */
-const FATES: readonly (readonly [ViolationCause['kind'], ...CarrierMessage['status'][]])[] = [
+/**
+ * Each kind of cause, followed by the statuses of a dropped message that imply it. Earlier rows
+ * take precedence.
+ */
+const CAUSES_BY_STATUS: readonly (readonly [ViolationCause['kind'], ...CarrierMessage['status'][]])[] = [
   ['crash', 'down'],
   ['cut', 'cut', 'block'],
   ['loss', 'loss'],
   ['overload', 'overload'],
 ];
 
-/** Recursion limit for tracing a violation's cause through a chain of write conflicts. */
-const DEPTH = 8;
+/** The recursion limit for tracing a violation's cause through a chain of write conflicts. */
+const MAX_DEPTH = 8;
 
 interface UndeliveredCarrier {
   readonly cause: ViolationCause;
-  /** When the message would have arrived had nothing stopped it. */
+  /** The time at which the message would have arrived if nothing had stopped it. */
   readonly dueAt: Micros;
 }
 
@@ -66,16 +78,25 @@ export class ViolationCauseTracker {
   private readonly world: World;
   private origins = new ByOperation<RequestOrigin>();
   private answerTimes = new ByOperation<Micros>();
-  /** When each version first appeared on a replica, which is always its coordinator. */
+  /**
+   * The time at which each version was first stored on a replica. That replica is always the
+   * write's coordinator.
+   */
   private firstStoredTimes = new ByOperation<Micros>();
   private outages: Outage[][];
-  /** For each write, the replicas that got no hint because they had been down too long. */
+  /**
+   * For each write, the replicas for which hinted handoff stored no hint, because they had been
+   * down too long.
+   */
   private notHintedFor = new ByOperation<readonly Slot[]>();
   readonly cutIntervals: CutIntervals;
   private readonly faultIntervals: FaultIntervals;
   readonly leases: Leases;
   localReads = new LocalReads();
-  /** Names of the services that reply without consensus (not through Raft), now or earlier in the run. */
+  /**
+   * The names of the services that reply without consensus (not through Raft), now or earlier in
+   * the run.
+   */
   private servicesWithoutConsensus: ReadonlySet<string>;
 
   constructor(
@@ -229,10 +250,10 @@ export class ViolationCauseTracker {
     const towards = propagation
       .carriersOf(write.id)
       .filter(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
-    const ended = (...fates: CarrierMessage['status'][]): CarrierMessage | undefined =>
-      towards.find(({ status, at }) => fates.includes(status) && at <= answeredAt);
-    for (const [kind, ...fates] of FATES) {
-      const carrier = ended(...fates);
+    const ended = (...statuses: CarrierMessage['status'][]): CarrierMessage | undefined =>
+      towards.find(({ status, at }) => statuses.includes(status) && at <= answeredAt);
+    for (const [kind, ...statuses] of CAUSES_BY_STATUS) {
+      const carrier = ended(...statuses);
       if (!carrier) continue;
       const { scheduledArrival, at } = carrier;
       return {
@@ -298,8 +319,8 @@ export class ViolationCauseTracker {
   }
 
   /**
-   * Finds why a read missed a write when its replica kept version `by` instead. If `by` was acknowledged before the
-   * missed write began, the cause is clock skew.
+   * Finds why a read missed a write when its replica kept the version `by` instead. If `by` was
+   * acknowledged before the missed write began, the cause is clock skew.
    */
   private causeOfOverwrite(
     miss: MissedWrite,
@@ -316,22 +337,23 @@ export class ViolationCauseTracker {
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // No other write replaced the missed one, so the replica never applied it. At most, it stored the write as a hint.
+    // No other write replaced the missed write, so the replica never applied it. At most, the
+    // replica stored it as a hint.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.status !== 'beaten') return this.outOfReach(miss, slot);
     if (winner.outcome === 'ok' && winner.finishedIndex < write.invokedIndex) {
       return { kind: 'skew', ...flight };
     }
-    if (depth >= DEPTH) return { kind: 'lag', ...flight };
+    if (depth >= MAX_DEPTH) return { kind: 'lag', ...flight };
     const [early, late] =
       winner.invokedIndex < write.invokedIndex ? [winner, write] : [write, winner];
     return this.causeOfMiss({ ...miss, reader: late, write: early, depth: depth + 1 });
   }
 
   /**
-   * The replica that coordinated a write, and when the write began. For Raft, the coordinator is assumed to be the
-   * replica that the client contacted.
+   * Returns the replica that coordinated a write, and the time at which the write began. For Raft,
+   * the coordinator is assumed to be the replica that the client contacted.
    */
   private writeOrigin(write: OperationRecord): RequestOrigin | undefined {
     const service = this.serviceOf(write);
@@ -353,6 +375,10 @@ export class ViolationCauseTracker {
     return this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null);
   }
 
+  /**
+   * Finds why a write never reached a replica, by looking for a fault between that replica and the
+   * replicas that had the write.
+   */
   private outOfReach({ reader, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
     const origin = this.writeOrigin(write);
     if (!origin) return { kind: 'lag' };
@@ -361,13 +387,14 @@ export class ViolationCauseTracker {
     const unseen = this.origins.get(write.id) ? Infinity : origin.at;
     const madeAt = this.firstStoredTimes.get(write.id) ?? unseen;
     const leftAt = Math.min(madeAt, ...carried.map(({ sentAt }) => sentAt));
-    // An ordinary race: the write had not been sent anywhere yet when the read was answered.
+    // If the write had not been sent anywhere yet when the read was answered, this is an ordinary
+    // race.
     if (leftAt > answeredAt) return { kind: 'lag' };
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.storesKey ? [origin.slot] : []), ...carriers];
     // Look for faults in two time windows: around the time of the write, and while the read was running.
-    const readWindow = [reader.invokedAt - SUSPICION, answeredAt] as const;
-    const moments = [[origin.at - SUSPICION, origin.at + SUSPICION] as const, readWindow];
+    const readWindow = [reader.invokedAt - SUSPICION_DURATION, answeredAt] as const;
+    const moments = [[origin.at - SUSPICION_DURATION, origin.at + SUSPICION_DURATION] as const, readWindow];
     const others = [...new Set([origin.slot, ...carriers])].filter((other) => other !== slot);
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);

@@ -1,7 +1,11 @@
 /**
- * Measures how long live replicas take to converge after the last repair (a link heal, host restart or resume). They
- * must get all the data that existed at that time. If there is no repair, timing starts 10 s before the run ends.
- * Timing never starts while a link is cut or blocked.
+ * Measures how long the live replicas take to converge after the last repair (a link heals, or a
+ * host restarts or resumes).
+ *
+ * At the repair, the meter takes a snapshot of the newest data that any replica or hint holds, and
+ * uses it as the target. The replicas have converged once each live replica holds that data or
+ * something newer, so later writes do not delay convergence. If there is no repair, timing starts
+ * 10 s before the run ends. Timing never starts while a link is cut or blocked.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -12,7 +16,10 @@ import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
 type Stamp = readonly [number, number];
-/** What replicas must reach to converge: the highest Raft log index, or each key's newest version. */
+/**
+ * The state that replicas must reach to converge: the highest committed Raft log index, or the
+ * newest version of each key.
+ */
 type ConvergenceTarget = {
   /** The log fork that `logIndex` refers to. Forced takeovers fork the log, and the highest-ranked fork wins. */
   readonly logFork: number;
@@ -22,10 +29,16 @@ type ConvergenceTarget = {
   readonly mergedVectors: ReadonlyMap<Key, VersionVector>;
 };
 
-const QUIET: Micros = 10_000_000;
-/** Number of sequential messages that two replicas need to find and exchange their differences. */
+/** In a run without a repair, timing starts this long before the end. */
+const FINAL_PERIOD: Micros = 10_000_000;
+/**
+ * The number of sequential messages that two replicas need to find and exchange their differences.
+ */
 const SYNC_HOPS = 12;
-/** Message classes whose loss delays convergence. Heartbeats do not count, because the next one soon follows. */
+/**
+ * The classes of message whose loss delays convergence. Heartbeats do not count, because another
+ * heartbeat soon follows.
+ */
 const SYNC_CLASSES: ReadonlySet<MessageClass> = new Set(['copy', 'repair', 'vote']);
 
 function older(a: Stamp, b: Stamp): boolean {
@@ -33,7 +46,8 @@ function older(a: Stamp, b: Stamp): boolean {
 }
 
 /**
- * Equal version ids are not enough: an update that is retried on another replica keeps its id but can give other data.
+ * Returns true if two values are identical. Comparing their ids is not enough, because an update
+ * that is retried on another replica keeps its id but can produce different data.
  */
 const isSameValue = (a: Value, b: Value): boolean =>
   a.id === b.id && a.data === b.data && a.mark === b.mark;
@@ -41,14 +55,20 @@ const isSameValue = (a: Value, b: Value): boolean =>
 export class Convergence {
   private readonly world: World;
   private targets: readonly ConvergenceTarget[] = [];
-  /** Each unconverged replica, with the number of keys or log entries that it lacks. Null until measuring begins. */
+  /**
+   * For each replica that has not converged, the number of keys or log entries that it lacks. The
+   * map is null until timing begins.
+   */
   private missingByReplica: Map<Slot, number> | null = null;
   /** The last time that a lagging replica made progress or a message needed for convergence was dropped. */
   private lastActivityAt: Micros = 0;
   /** The longest delay of a message between replicas since measuring began. */
   private longestMessageDelay: Micros = 0;
   private cutCount = 0;
-  /** True once a heal or restart has happened. Convergence is then measured from the last of these. */
+  /**
+   * True once a link has healed or a host has restarted. Convergence is then measured from the
+   * latest such repair.
+   */
   private hasHealed = false;
   private at: Micros | null = null;
 
@@ -103,12 +123,17 @@ export class Convergence {
     this.startTiming(now, replicas);
   }
 
-  /** Called on a mode switch. If convergence is being timed, recomputes the state that replicas must reach. */
+  /**
+   * Handles a mode switch. If convergence is being timed, this recomputes the state that the
+   * replicas must reach.
+   */
   onModeSwitch(now: Micros, replicas: readonly ReplicaView[]): void {
     if (this.missingByReplica) this.startTiming(now, replicas);
   }
 
-  /** A crashed replica is not required to converge until it restarts. */
+  /**
+   * Stops waiting for a crashed replica, because it is not required to converge until it restarts.
+   */
   onCrash(now: Micros, slot: Slot): void {
     this.missingByReplica?.delete(slot);
     this.finishIfConverged(now);
@@ -117,12 +142,15 @@ export class Convergence {
   isTracking(now: Micros): boolean {
     return this.missingByReplica
       ? this.missingByReplica.size > 0
-      : !this.hasHealed && now > this.world.duration - QUIET;
+      : !this.hasHealed && now > this.world.duration - FINAL_PERIOD;
   }
 
-  /** Call before the events at `now`. If no fault has healed, timing starts 10 s before the run ends. */
+  /**
+   * Starts timing 10 s before the end of the run, if no fault has been repaired. Call it before the
+   * events at `now` are processed.
+   */
   advanceTo(now: Micros, replicas: readonly ReplicaView[]): void {
-    const start = this.world.duration - QUIET;
+    const start = this.world.duration - FINAL_PERIOD;
     if (!this.hasHealed && this.missingByReplica === null && now > start && start >= 0) {
       this.startTiming(start, replicas);
     }
@@ -138,13 +166,16 @@ export class Convergence {
     if (SYNC_CLASSES.has(messageClass)) this.lastActivityAt = death!.at;
   }
 
-  /** Called after a replica handles an input. `anew` is true for its first input after booting. */
-  afterReplicaStep(now: Micros, replica: ReplicaView, anew: boolean): void {
+  /**
+   * Updates a replica's progress after it has handled an input. `isFirstAfterBoot` is true for its
+   * first input after booting.
+   */
+  afterReplicaStep(now: Micros, replica: ReplicaView, isFirstAfterBoot: boolean): void {
     if (!this.missingByReplica?.size) return;
     const { slot, protocol, state } = replica;
     const before = this.missingByReplica.get(slot);
     if (before === undefined) return;
-    if (!anew && protocol.agreesBy === 'versions' && protocol.changed?.(state!).length === 0)
+    if (!isFirstAfterBoot && protocol.agreesBy === 'versions' && protocol.changed?.(state!).length === 0)
       return;
     const lacks = this.missingCount(replica);
     if (lacks < before) this.lastActivityAt = now;
@@ -207,7 +238,10 @@ export class Convergence {
   }
 }
 
-/** A paused replica keeps its state but does not count as live until it resumes. */
+/**
+ * Returns true if a replica is running. A paused replica keeps its state, but does not count as
+ * live until it resumes.
+ */
 const isLive = ({ state, paused }: ReplicaView): boolean => state !== undefined && !paused;
 
 function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
@@ -241,6 +275,10 @@ function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
   };
 }
 
+/**
+ * Returns true if, for every key, all live replicas that are responsible for the key hold the same
+ * value.
+ */
 export function agree(world: World, { replicas }: LiveRunState): boolean {
   return world.services.every(({ slots, keys }) => {
     const live = slots.map((slot) => replicas[slot]!).filter(isLive);

@@ -1,6 +1,7 @@
 /**
- * Checks CRDT replica state for strong eventual consistency (Shapiro et al. 2011): replicas that merged the same
- * updates show the same value, even when partitioned. Also measures how far a stock counter was oversold.
+ * Checks the state of CRDT replicas for strong eventual consistency (Shapiro et al. 2011): replicas
+ * that have merged the same updates must show the same value, even during a partition. It also
+ * measures how far a stock counter was oversold.
  */
 import { hashText32 } from '../causality/hash.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
@@ -17,9 +18,12 @@ export interface CrdtMismatch {
 export interface CrdtMeasures {
   /** The first case in which two replicas had received the same updates but held different values. */
   readonly unlike: CrdtMismatch | null;
-  /** How many times two replicas that had received the same updates were checked for equal values. */
+  /** The number of times that two replicas with the same updates were checked for equal values. */
   readonly compared: number;
-  /** Total amount oversold: the sum, over all stock counters, of how far each fell below zero at its lowest. */
+  /**
+   * The total amount that was oversold. It is the sum, over all stock counters, of how far each
+   * counter fell below zero at its lowest.
+   */
   readonly belowZero: number;
 }
 
@@ -28,14 +32,17 @@ interface Observation {
   readonly slot: Slot;
 }
 
-/** Cap on remembered CRDT states. Replicas reach a state within seconds of each other, so old ones can go. */
+/**
+ * The maximum number of CRDT states to remember. Replicas reach the same state within seconds of
+ * each other, so the oldest states can be dropped.
+ */
 const MAX_OBSERVATIONS = 4096;
 
 export class CrdtConsistencyMeter {
   private readonly world: World;
   private observations = new Map<string, Observation>();
   private lowestValues = new Map<string, number>();
-  /** Number of comparisons between replicas, keyed by "service/key". */
+  /** The number of comparisons between replicas, keyed by "service/key". */
   private comparisonCounts = new Map<string, number>();
   private readonly appliedIndexes: number[] = [];
   unlike: CrdtMismatch | null = null;
@@ -60,7 +67,7 @@ export class CrdtConsistencyMeter {
         .flatMap(({ name, keys }) =>
           keys.filter((key) => has(name, key)).map((key) => numbers.get(`${name}/${key}`) ?? 0),
         )
-        .reduce((all, each) => all + each, 0);
+        .reduce((all, value) => all + value, 0);
     return {
       unlike: unlike && has(unlike.service, unlike.key) ? unlike : null,
       belowZero: 0 - sum(this.lowestValues),
@@ -87,10 +94,10 @@ export class CrdtConsistencyMeter {
       // Replicas that have merged the same updates must show the same value. Identify those updates by version vector,
       // since hashes could collide.
       const { merged } = protocol.versions(state).find((version) => version.key === key)!;
-      const knowing = `${name}/${merged!.join()}`;
-      const known = this.observations.get(knowing);
+      const stateKey = `${name}/${merged!.join()}`;
+      const known = this.observations.get(stateKey);
       if (!known) {
-        this.remember(knowing, { displayedValue, slot });
+        this.remember(stateKey, { displayedValue, slot });
         continue;
       }
       if (known.slot !== slot)

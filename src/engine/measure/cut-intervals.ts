@@ -2,7 +2,7 @@ import type { Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { World } from './world.ts';
 
-/** A period with a fixed set of cut links. It ends when the next one begins. */
+/** A period with a fixed set of cut links. It ends when the next period begins. */
 interface CutInterval {
   readonly since: Micros;
   /** For each site, the id of its connected component. Sites with equal ids can reach each other in this interval. */
@@ -10,6 +10,10 @@ interface CutInterval {
   readonly cutLinks: readonly number[];
 }
 
+/**
+ * Records which sites were connected at each time of the run, to answer whether two replicas were
+ * partitioned during a given period.
+ */
 export class CutIntervals {
   private readonly world: World;
   private intervals: readonly CutInterval[];

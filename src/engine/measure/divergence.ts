@@ -1,6 +1,7 @@
 /**
- * Counts pending hints and lagging replicas: live ones that lack a key's newest version (under Raft, the highest
- * applied index). Each call costs O(replicas x keys).
+ * Measures how far the replicas have diverged right now, by counting pending hints and lagging
+ * replicas. A live replica lags if it lacks the newest version of a key (under Raft, the version
+ * with the highest applied index). Each call costs O(replicas x keys).
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
@@ -10,7 +11,7 @@ import type { ReplicaDivergence, HintsWaiting } from './measures.ts';
 import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
-const LISTED = 16;
+const MAX_LISTED_KEYS = 16;
 
 const newer = (a: HeldVersion, b: HeldVersion): boolean =>
   a.stamp[0] > b.stamp[0] || (a.stamp[0] === b.stamp[0] && a.stamp[1] > b.stamp[1]);
@@ -33,19 +34,22 @@ export function divergence(
       if (old.length === 0) continue;
       count++;
       for (const slot of old) behind.add(slot);
-      if (differing.length < LISTED) differing.push({ service: name, key, slots: old });
+      if (differing.length < MAX_LISTED_KEYS) differing.push({ service: name, key, slots: old });
     }
   }
   return { replicas: behind.size, keys: count, differing };
 }
 
 /**
- * A number that identifies a version. A CRDT needs a hash of all its changes (`mark`), because its `id` names only the
- * last one.
+ * Returns a number that identifies a version. For a CRDT, that is the hash of all its changes
+ * (`mark`), because its `id` names only the last change.
  */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 
-/** Fast path for the usual case: checks agreement without listing each replica's versions. */
+/**
+ * Returns true if all responsible replicas hold the same version of `key`. This is a fast path for
+ * the usual case, which avoids listing each replica's versions.
+ */
 function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   let first: number | null = null;
   for (const { state, protocol } of live) {
@@ -115,7 +119,10 @@ export function hintsWaiting(
   });
 }
 
-/** How many replicas are behind, and on how many keys. With several services, it also gives each one's count. */
+/**
+ * Counts the replicas that are behind, and the keys on which they are behind. If there are several
+ * services, it also gives the number of lagging replicas for each service.
+ */
 export function divergenceSample({ services }: World, watched: LiveRunState) {
   const parts = services.map((service) => {
     const { replicas, keys } = divergence({ services: [service] }, watched);

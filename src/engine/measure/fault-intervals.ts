@@ -17,7 +17,10 @@ export class FaultIntervals {
     this.intervals = list;
   }
 
-  /** Records the start of a fault, unless it is already open: every replica on a paused host reports the same pause. */
+  /**
+   * Records the start of a fault, unless that fault is already open. Duplicates occur because every
+   * replica on a paused host reports the same pause.
+   */
   recordStart(kind: FaultInterval['kind'], from: number, to: number, since: Micros): void {
     if (this.intervals.some((interval) => isOpen(interval, kind, from, to))) return;
     this.intervals = [...this.intervals, { kind, from, to, since, until: Infinity }];
@@ -53,10 +56,10 @@ export class FaultIntervals {
 }
 
 function isOpen(
-  each: FaultInterval,
+  interval: FaultInterval,
   what: FaultInterval['kind'],
   from: number,
   to: number,
 ): boolean {
-  return each.kind === what && each.from === from && each.to === to && each.until === Infinity;
+  return interval.kind === what && interval.from === from && interval.to === to && interval.until === Infinity;
 }

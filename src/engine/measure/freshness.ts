@@ -1,6 +1,7 @@
 import type { Micros } from '../model.ts';
 import type { Measures } from './measures.ts';
 
+/** The share of fresh (not stale) reads is measured over a sliding window of this length. */
 export const FRESHNESS_WINDOW: Micros = 10_000_000;
 
 export class FreshnessMeter {
@@ -9,7 +10,7 @@ export class FreshnessMeter {
 
   recordRead(at: Micros, fresh: boolean): void {
     this.reads.push({ at, fresh });
-    // Prune only once half the reads have expired, so that most calls copy nothing.
+    // Prune only after half of the reads have expired, so that most calls copy nothing.
     const since = at - FRESHNESS_WINDOW;
     if (this.reads[this.reads.length >> 1]!.at <= since) this.reads = this.readsSince(since);
   }

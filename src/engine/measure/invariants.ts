@@ -1,6 +1,9 @@
 import type { Measures } from './measures.ts';
 
-/** The invariants that a run can be checked against. Each needs a description in i18n/. */
+/**
+ * The invariants that a run can be checked against. Each needs a description in the text
+ * catalogues.
+ */
 export const INVARIANTS = [
   'linearizable',
   'no-double-spend',
@@ -17,10 +20,11 @@ type Counted = Pick<Measures, 'violations' | 'convergedAt' | 'lostWrites' | 'unl
 
 /**
  * Counts the violations of an invariant.
- * `due`: replicas should agree by now (false if the run ends partitioned or before they could sync).
- * `missing`: acknowledged CRDT updates that some replica lacks.
- * `older`: replies that are staler than their stated bound.
- * `made`: rupees that banks have created or lost.
+ * - `due` is true if the replicas should agree by now. It is false if the run ends during a
+ *   partition, or before they could sync.
+ * - `missing` returns the number of acknowledged CRDT updates that some replica lacks.
+ * - `older` returns the number of replies that are staler than their stated bound.
+ * - `made` returns the amount, in rupees, that banks have created or lost.
  */
 export function breaches(
   name: InvariantName,

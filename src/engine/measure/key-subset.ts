@@ -1,4 +1,7 @@
-/** Measures for a subset of one service's keys, recomputed from the history. */
+/**
+ * Computes the measures of a run for a subset of one service's keys, by recounting them from the
+ * history.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { isServed } from '../history/history.ts';
@@ -18,22 +21,22 @@ import type { KeySubset } from './subset.ts';
 /** Restricts the scenario description (`World`) to the subset's keys, keeping service indices unchanged. */
 const worldOf = (world: World, { service, has }: KeySubset): World => ({
   ...world,
-  services: world.services.map((each) => ({
-    ...each,
-    keys: each.name === service ? each.keys.filter(has) : [],
+  services: world.services.map((candidate) => ({
+    ...candidate,
+    keys: candidate.name === service ? candidate.keys.filter(has) : [],
   })),
 });
 
 /** Returns the metrics for a subset of keys. Message counts, samples and convergence still cover all keys. */
-export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubset): Measures {
+export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySubset): Measures {
   const all = measurer.measures(now);
   const watched = measurer.attached();
   const { history } = watched;
   const { merges } = measurer.world;
-  const world = worldOf(measurer.world, part);
+  const world = worldOf(measurer.world, subset);
   const marks: number[] = [];
   const own = history.records.filter((record, at) => {
-    const isOwn = isInSubset(part, record);
+    const isOwn = isInSubset(subset, record);
     if (isOwn) marks.push(all.marks[at]!);
     return isOwn;
   });
@@ -44,22 +47,22 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
     .filter(has('stale'))
     .map(({ id }) => ({ read: id, ...measurer.staleness(id)! }));
   const recentReads = own.filter(
-    (one) =>
-      hasReadResult(one) &&
-      one.finishedAt > now - FRESHNESS_WINDOW &&
+    (record) =>
+      hasReadResult(record) &&
+      record.finishedAt > now - FRESHNESS_WINDOW &&
       // Skip CRDT keys, for which staleness is not defined.
-      merges?.(one.service, one.op.key) !== true,
+      merges?.(record.service, record.op.key) !== true,
   );
   const concerns = (id: OperationId): boolean => {
     const operation = history.operation(id);
-    return operation !== undefined && isInSubset(part, operation);
+    return operation !== undefined && isInSubset(subset, operation);
   };
   const violations = all.violations.filter(({ blame }) => concerns(blame));
   const since = violations.filter(({ inherited, time }) => !inherited && time >= all.epoch.since);
   const judged = (verdict: Measures['verdict'], found: readonly unknown[]): Measures['verdict'] =>
     found.length > 0 ? 'violated' : verdict === 'violated' ? 'ok' : verdict;
   const ended = (outcome: OperationRecord['outcome']): number =>
-    own.filter((one) => one.outcome === outcome).length;
+    own.filter((record) => record.outcome === outcome).length;
   return {
     ...all,
     operations: {
@@ -69,7 +72,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
       failed: ended('failed'),
       unknown: ended('unknown') + ended(null),
     },
-    byPlace: all.byPlace.map((_, place) => countOf(closed.filter((one) => one.place === place))),
+    byPlace: all.byPlace.map((_, place) => countOf(closed.filter((record) => record.place === place))),
     ...subsetSeries(measurer.world, all.periods, closed),
     formal: {
       total: countOf(own.filter(has('total'))),
@@ -99,11 +102,11 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
     hints: hintsWaiting(
       world,
       watched,
-      (service, key) => service === part.service && part.has(key),
+      (service, key) => service === subset.service && subset.has(key),
     ),
     agree: agree(world, watched),
     lostWrites: all.lostWrites.filter(({ version }) => concerns(version)),
-    ...measurer.merged((service, key) => service === part.service && part.has(key)),
+    ...measurer.merged((service, key) => service === subset.service && subset.has(key)),
     marks: Uint8Array.from(marks),
   };
 }
@@ -113,7 +116,10 @@ const countOf = (closed: readonly OperationRecord[]): Availability => ({
   closed: closed.length,
 });
 
-/** True for a successful read or a declined payment, both of which return a value that could be stale. */
+/**
+ * Returns true for a successful read or a declined payment, both of which return a value that could
+ * be stale.
+ */
 const hasReadResult = ({ op, outcome, seen }: OperationRecord): boolean =>
   seen !== undefined && (outcome === 'declined' || (outcome === 'ok' && op.f === 'read'));
 

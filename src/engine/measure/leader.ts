@@ -4,8 +4,9 @@ import { branchOf } from './branches.ts';
 const termOf = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).term;
 
 /**
- * The replicas that believe that they lead, of one service or of all. A deposed leader may not know it yet, so the
- * latest comes first: by forced failover, and then by term.
+ * Returns the replicas that consider themselves leader, in the given service or in all services. A
+ * deposed leader may not know that it was deposed, so there can be several. The most recent leader
+ * comes first: they are sorted by forced failover, and then by term.
  */
 export const leadersAmong = (replicas: readonly ReplicaView[], service?: number): ReplicaView[] =>
   replicas

@@ -13,15 +13,19 @@ export interface Leaders {
   readonly service: string;
   /** The number of elections won, not counting the first election. */
   readonly changes: number;
-  /** Total and longest time without a leader. The initial election is excluded unless it never ended. */
+  /**
+   * The total time without a leader. The time before the first leader was elected is excluded,
+   * unless no leader was ever elected.
+   */
   readonly leaderless: Micros;
+  /** The longest single period without a leader, with the same exclusion. */
   readonly longest: Micros;
 }
 
-/** A stretch without a leader, after one was lost. */
+/** A period without a leader, after the service lost its leader. */
 export interface LeaderlessGap {
   readonly duration: Micros;
-  /** Null while there is still no leader. */
+  /** The time at which the period ended, or null if there is still no leader. */
   readonly endedAt: Micros | null;
 }
 
@@ -29,13 +33,21 @@ interface LeadershipTally {
   hasLog: boolean;
   hadLog: boolean;
   electionCount: number;
-  /** The winner of the latest election. `lastLedAt` is the last time it was known to be leading. */
+  /** The winner of the latest election. */
   leader: Slot | null;
+  /** The last time at which `leader` was known to be leading. */
   lastLedAt: Micros;
-  /** Start of the current leaderless gap; null if there is a leader or none is needed. */
+  /**
+   * The start of the current period without a leader. It is null if there is a leader, or if the
+   * current mode needs none.
+   */
   leaderlessSince: Micros | null;
   readonly leaderlessDurations: Micros[];
-  /** Null if the latest leader was promoted while the one before still led. */
+  /**
+   * The time at which the latest period without a leader ended. It is null if there was no such
+   * period before the latest leader, because that leader was promoted while the previous leader was
+   * still leading.
+   */
   gapEndedAt: Micros | null;
 }
 
@@ -73,7 +85,10 @@ export class LeadershipMeter implements RunObserver {
     });
   }
 
-  /** The copy must be attached to the replicas of its own simulation. */
+  /**
+   * Returns a copy of the meter. The caller must `attach` the copy to the replicas of its own
+   * simulation.
+   */
   clone(): LeadershipMeter {
     const copy = new LeadershipMeter(this.world, this.replicas);
     copy.reachability = this.reachability.clone();
@@ -88,7 +103,10 @@ export class LeadershipMeter implements RunObserver {
     this.replicas = () => replicas;
   }
 
-  /** Undefined until the service has lost a leader, and in a mode that has none. */
+  /**
+   * Returns the latest period in which a service had no leader. Returns undefined if the service
+   * has not lost a leader yet, or if its current mode has no leaders.
+   */
   latestGap(service: number, now: Micros): LeaderlessGap | undefined {
     const { hasLog, electionCount, leaderlessSince, leaderlessDurations, gapEndedAt } =
       this.tallies[service]!;
@@ -123,11 +141,12 @@ export class LeadershipMeter implements RunObserver {
     const { service } = this.world.slots[slot]!;
     const tally = this.tallies[service]!;
     const isElected = kind === 'became-leader';
-    // After a takeover, an old primary may lead on, and a leader may succeed itself.
+    // Check whether the service still has a working leader. After a forced takeover, the old
+    // primary may keep leading, and a leader may also be its own successor.
     const isStillLed =
       tally.leaderlessSince === null &&
       this.world.services[service]!.slots.some(
-        (one) => (one !== slot || slot === tally.leader) && this.isLeading(one),
+        (other) => (other !== slot || slot === tally.leader) && this.isLeading(other),
       );
     // The leaderless period starts at the old leader's last message, unless a fault has already started it.
     if (!isStillLed && (isElected || (kind === 'stepped-down' && slot === tally.leader)))

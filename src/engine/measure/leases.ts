@@ -1,6 +1,6 @@
 /**
- * Tracks Raft lease reads that are unsafe because clock drift exceeds the configured bound (dissertation 6.4.1). A
- * stale result from such a read is not a Raft bug.
+ * Tracks the Raft lease reads that are unsafe because clock drift exceeds the configured bound
+ * (Ongaro's Raft dissertation, §6.4.1). A stale result from such a read is not a bug in Raft.
  */
 import { SECOND } from '../model.ts';
 import { ByOperation } from '../history/by-operation.ts';

@@ -1,4 +1,7 @@
-/** Tracks reads that a Raft replica served from local state. They may be stale by design. */
+/**
+ * Tracks the reads that a Raft replica served from its local state, without consulting the leader.
+ * Such reads may be stale by design.
+ */
 import { ByOperation } from '../history/by-operation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
@@ -15,7 +18,7 @@ interface Faults {
 }
 
 /** How long after a fault a replica may still be catching up. */
-const CATCHING_UP: Micros = 1_000_000;
+const CATCH_UP_DURATION: Micros = 1_000_000;
 
 export class LocalReads {
   private reads = new ByOperation<{ readonly slot: Slot; readonly at: Micros }>();
@@ -50,7 +53,7 @@ export class LocalReads {
     const about = { missed: write.id, reader: reader.id, replica: reader.replica, at };
     const holder = write.reply?.answeredBy[0] ?? write.replica;
     const source = services.find(({ name }) => name === write.service)!.slots[holder]!;
-    const since = Math.max(write.invokedAt, at - CATCHING_UP);
+    const since = Math.max(write.invokedAt, at - CATCH_UP_DURATION);
     const interval = faults.cutIntervals.partitionBetween(source, slot, since, at);
     if (interval) return { kind: 'cut', cut: interval.cutLinks, holder, ...about };
     const block = faults.blockBetween(source, slot, since, at);

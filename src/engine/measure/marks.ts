@@ -1,6 +1,10 @@
 const CHUNK_BITS = 11;
 const CHUNK = 1 << CHUNK_BITS;
 
+/**
+ * Stores one byte of flags (`MARK`) for each operation in the history. Clones share their chunks of
+ * bytes, which are copied on write.
+ */
 export class OperationMarks {
   private length = 0;
   private chunks: Uint8Array[] = [];

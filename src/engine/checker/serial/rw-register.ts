@@ -1,8 +1,12 @@
 /**
- * Analyses read-write register transactions (Elle §6, VLDB 2020). Reads do not reveal earlier values, so the
- * version order is partial: the initial value comes first, a read followed by a write in one transaction orders
- * two versions, and so do real time and process order. Every cycle found is real, but an acyclic graph implies a
- * valid order only if the version order is total (`hasTotalOrder`).
+ * Analyses transactions on read-write registers (Elle §6, VLDB 2020), to find their dependencies
+ * and the anomalies that single reads reveal.
+ *
+ * A read of a register does not reveal the earlier values, so the order of the versions is only
+ * partly known. The initial value comes first. Two versions are also ordered if one transaction
+ * read the first and wrote the second, or by real time, or by process order. Every cycle that is
+ * found is a real anomaly, but an acyclic graph implies a valid order only if the version order is
+ * total (`hasTotalOrder`).
  */
 import { firstUnder } from '../../history/recorded.ts';
 import type { FoundAnomaly } from './list-append.ts';
@@ -97,7 +101,10 @@ export class RwRegisters {
     }
   }
 
-  /** The version that a read saw. Null if its writer is ambiguous, has aborted, or is the reader itself. */
+  /**
+   * Returns the version that a read saw, and records any anomaly in that read. Returns null if the
+   * version's writer is ambiguous, has aborted, or is the reader itself.
+   */
   private versionRead(by: number, key: string, name: unknown): Version | null {
     const { versions, unwritten } = this.registerOf(key);
     const version = versions.get(name);
@@ -138,7 +145,7 @@ export class RwRegisters {
       others.flatMap(({ readersThatWrote }) => readersThatWrote).length +
       first!.readersThatWrote.length;
     const blind = writers.size - updates;
-    const isWrittenTwice = [first!, ...others].some((each) => each.isWrittenTwice);
+    const isWrittenTwice = [first!, ...others].some((version) => version.isWrittenTwice);
     if (isWrittenTwice || blind > 1 || (blind === 1 && first!.readersThatWrote.length > 0))
       this.hasTotalOrder = false;
   }

@@ -1,6 +1,7 @@
 /**
- * Checks eventual and strong eventual consistency, from replica state or else from each key's final reads. Differing
- * reads give only `unknown`, as the replicas may yet converge.
+ * Checks eventual and strong eventual consistency. It uses the state of the replicas if that is
+ * available, and otherwise the final reads of each key. Final reads that differ only give the
+ * verdict `unknown`, because the replicas may still converge later.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
@@ -14,13 +15,19 @@ export interface ReplicaConvergence {
   readonly due: boolean;
   /** True if, for every key, every live replica holds the newest version or a descendant of it. */
   readonly converged: boolean;
-  /** Lost writes: acknowledged, never overwritten, yet on no replica. They break strong eventual consistency. */
+  /**
+   * The lost writes: they were acknowledged and never overwritten, yet no replica has them. They
+   * violate strong eventual consistency.
+   */
   readonly forgotten: readonly OperationId[];
 }
 
 export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /** How many operations were checked: acknowledged writes, or final reads in `convergenceOfReads`. */
+  /**
+   * The number of operations that were checked. These are the acknowledged writes or, for
+   * `convergenceOfReads`, the final reads.
+   */
   readonly checkedCount: number;
   /** Indices of the operations that prove a violation: the lost writes, or two final reads that disagree. */
   readonly operations: readonly number[];

@@ -1,10 +1,19 @@
+/**
+ * Graph algorithms for the checkers of weak consistency models. The nodes are transactions, and an
+ * edge says that one transaction must come before another, so a cycle proves that no valid order
+ * exists.
+ */
+
 import type { EdgeWhy } from '../verdict.ts';
 
 export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** On a write-write edge, the read that forces the order: it comes after `from` but saw `to`'s value. */
+  /**
+   * For a write-write edge, the read that forces this order. That read comes after `from`, but
+   * returned the value that `to` wrote.
+   */
   readonly reader?: number;
   /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
@@ -15,12 +24,13 @@ export interface OrderEdge {
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
 
+/** A cycle of ordering edges, together with all edges of the graph in which it was found. */
 export interface EdgeCycle {
   readonly edges: readonly OrderEdge[];
   readonly cycle: readonly OrderEdge[];
 }
 
-const TRIES = 64;
+const MAX_START_NODES = 64;
 
 export class Graph {
   private readonly nodeCount: number;
@@ -47,7 +57,10 @@ export class Graph {
     }
   }
 
-  /** Topological order. Nodes on a cycle, or reachable from one, are omitted. */
+  /**
+   * Returns the nodes in topological order. Nodes that are on a cycle, or reachable from a cycle,
+   * are omitted.
+   */
   topologicalOrder(): number[] {
     const waiting = new Int32Array(this.nodeCount);
     for (const { to } of this.edges) waiting[to]!++;
@@ -72,7 +85,7 @@ export function contradictionIn(size: number, edges: readonly OrderEdge[]): Edge
 function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[] | null {
   const clear = new Uint8Array(size);
   const clearSorted = (some: readonly OrderEdge[]): void => {
-    for (const each of new Graph(size, some).topologicalOrder()) clear[each] = 1;
+    for (const node of new Graph(size, some).topologicalOrder()) clear[node] = 1;
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
@@ -84,7 +97,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
   if (core.length === 0) return null;
   const graph = new Graph(size, core);
   let shortest = null as readonly OrderEdge[] | null;
-  for (const start of [...new Set(core.map(({ from }) => from))].slice(0, TRIES)) {
+  for (const start of [...new Set(core.map(({ from }) => from))].slice(0, MAX_START_NODES)) {
     shortest = path(graph, start, start, shortest?.length ?? Infinity) ?? shortest;
     if (shortest?.length === 2) break;
   }
@@ -105,7 +118,10 @@ function nodeOnCycle(graph: Graph, start: number): number {
   return at;
 }
 
-/** The shortest non-empty path from `start` to `end` with fewer than `below` edges, or null. */
+/**
+ * Returns the shortest non-empty path from `start` to `end` that has fewer than `below` edges, or
+ * null if there is none.
+ */
 export function path(
   graph: Graph,
   start: number,

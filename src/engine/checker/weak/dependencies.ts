@@ -1,14 +1,16 @@
 /**
- * Builds the reads-from and session-order relations that define weak consistency models (Biswas & Enea, OOPSLA 2019;
- * Bouajjani et al., POPL 2017). Also collects reads that no model allows.
+ * Builds the two relations from which the weak consistency models are defined: reads-from and
+ * session order (Biswas & Enea, OOPSLA 2019; Bouajjani et al., POPL 2017). It also collects the
+ * reads that are invalid under every model, such as a read of a value that was never written.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains } from './partial-order.ts';
 import type { Held, WeakModelTransaction } from './transactions.ts';
 
-/** Pseudo-transaction that wrote the initial values. */
+/** The index of the imaginary transaction that wrote the initial values. */
 export const NOBODY = -1;
 
+/** A read of a value that another transaction wrote. */
 export interface ExternalRead {
   readonly reader: number;
   readonly key: string;
@@ -45,18 +47,22 @@ interface WrittenValue {
 export class SessionDependencies implements SessionChains {
   readonly transactionCount: number;
   /**
-   * Each session's transactions, in order. A transaction whose outcome is unknown gets a list of its own, because it
-   * may take effect after later transactions of its session.
+   * The transactions of each session, in order. A transaction whose outcome is unknown gets a list
+   * of its own, because it may take effect after later transactions of its session.
    */
   readonly sessions: number[][] = [];
   /**
-   * Indexed by transaction: which of `sessions` it is in (-1 if it had no effect), its position in that chain, and its
-   * predecessor.
+   * This array and the next two are indexed by transaction. They give the transaction's list in
+   * `sessions` (-1 if it had no effect), its position in that list, and the previous transaction of
+   * its session.
    */
   readonly sessionOf: Int32Array;
   readonly positionInSession: Int32Array;
   readonly sessionPredecessor: Int32Array;
-  /** For each transaction of unknown outcome, a transaction that read its write and so proves it committed. */
+  /**
+   * For each transaction with an unknown outcome, another transaction that read its write and
+   * thereby proves that it committed.
+   */
   readonly observedBy: Int32Array;
   readonly reads: (readonly ExternalRead[])[] = [];
   readonly writtenKeys: ReadonlySet<string>[] = [];
@@ -119,10 +125,10 @@ export class SessionDependencies implements SessionChains {
    */
   supportingTransactions(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ writer }) => writer);
-    return [...writers, this.observedBy[by]!].filter((each) => each !== NOBODY);
+    return [...writers, this.observedBy[by]!].filter((transaction) => transaction !== NOBODY);
   }
 
-  /** All real-time edges. Quadratic, so only for small histories. */
+  /** Returns all real-time edges. This takes quadratic time, so use it only for small histories. */
   realTimeEdges(): OrderEdge[] {
     const there = this.transactions
       .map(({ call = 0, end = Infinity }, at) => ({ call, end, at }))

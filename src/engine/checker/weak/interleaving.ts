@@ -1,11 +1,12 @@
 /**
- * Searches for a sequentially consistent order (Lamport 1979): one that respects each session's order and in which
- * every read returns the latest write. NP-complete (Gibbons & Korach 1997), so the search has a budget. The
- * property is not local, so keys cannot be checked separately.
+ * Searches for a sequentially consistent order (Lamport 1979), which respects the order of each
+ * session and in which every read returns the latest write. The problem is NP-complete (Gibbons &
+ * Korach 1997), so the search has a step budget. Sequential consistency is not a local property, so
+ * keys cannot be checked separately.
  *
- * Written values are unique, so a write may only replace a value with no remaining readers. The search state is
- * therefore just each session's progress, which is all that is memoized. Placeable reads are placed at once, since
- * they block nothing.
+ * Written values are unique, so a write may only replace a value after all readers of that value
+ * have been placed. The state of the search is therefore just the progress of each session, and
+ * only that is memoized. A read is placed as soon as it can be, because it cannot block anything.
  */
 import { Graph } from './cycle.ts';
 import type { OrderEdge } from './cycle.ts';
@@ -32,7 +33,10 @@ export class Interleaving {
    * stands for the initial value.
    */
   private readonly unplacedReaders = new Map<string, number>();
-  /** For each key, its writers among the transactions ordered so far. The last one wrote the key's current value. */
+  /**
+   * For each key, its writers among the transactions ordered so far. The last writer in the list
+   * wrote the key's current value.
+   */
   private readonly placedWritersByKey = new Map<string, number[]>();
   private readonly deadEnds = new Set<string>();
 

@@ -1,14 +1,19 @@
 /**
- * Read committed, read atomic and causal consistency as defined by Biswas & Enea (OOPSLA 2019) and checked by
- * AWDIT (PLDI 2025). Some commit order must extend session order and reads-from, and if t3 reads x from t1 while
- * t2, which also wrote x, is visible to t3, then t2 precedes t1. The levels differ in what is visible to t3:
- * - read committed: transactions it read from earlier in the same transaction
- * - read atomic: all transactions it read from, and its session's earlier ones
- * - causal convergence: everything that happened before it
- * - weak causality: the same, but per read, with no common commit order
+ * Checks read committed, read atomic and causal consistency, as defined by Biswas & Enea (OOPSLA
+ * 2019) and checked by the AWDIT tool (PLDI 2025).
  *
- * A level holds if its forced edges, session order and reads-from are acyclic. Causal convergence is AWDIT's CC;
- * for single operations the last two are CCv and CC of POPL 2017.
+ * All these levels require a commit order that extends session order and reads-from, and that obeys
+ * one rule: if t3 reads x from t1, and t2 also wrote x and is visible to t3, then t2 must precede
+ * t1. The levels differ in which transactions are visible to t3:
+ * - read committed: those that t3 has read from earlier in the same transaction
+ * - read atomic: all that t3 reads from, and the earlier transactions of its session
+ * - causal convergence: all that happened before t3
+ * - weak causality: the same, but the rule applies to each read separately, with no common commit
+ *   order
+ *
+ * A level holds if the edges that this rule forces, together with session order and reads-from,
+ * have no cycle. Causal convergence is what AWDIT calls CC. For single operations, the last two
+ * levels are CCv and CC in Bouajjani et al. (POPL 2017).
  */
 import { contradictionIn } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
@@ -49,9 +54,9 @@ export function contradictionAt(
   };
   for (const mine of reads) {
     if (mine.length === 0) continue;
-    if (level === 'read-committed') committed(dependencies, mine, force);
-    else if (level === 'read-atomic') atomic(dependencies, mine, force);
-    else causal(dependencies, order, mine, force);
+    if (level === 'read-committed') forceReadCommitted(dependencies, mine, force);
+    else if (level === 'read-atomic') forceReadAtomic(dependencies, mine, force);
+    else forceCausal(dependencies, order, mine, force);
   }
   if (forced.length === 0) return null;
   return contradictionIn(transactionCount, [...edges, ...forced]);
@@ -75,7 +80,7 @@ export function overwritten(
  * Adds the ordering constraints of read committed: once a transaction has read from a writer, its later reads must not
  * miss that writer's other writes.
  */
-function committed(
+function forceReadCommitted(
   { writtenKeys }: SessionDependencies,
   reads: readonly ExternalRead[],
   force: Force,
@@ -83,14 +88,14 @@ function committed(
   const later = new Map<string, ExternalRead>();
   for (const read of reads.toReversed()) {
     if (read.writer !== NOBODY) {
-      for (const key of shared(writtenKeys[read.writer]!, later))
+      for (const key of commonKeys(writtenKeys[read.writer]!, later))
         force(read.writer, later.get(key)!);
     }
     later.set(read.key, read);
   }
 }
 
-function atomic(
+function forceReadAtomic(
   dependencies: SessionDependencies,
   reads: readonly ExternalRead[],
   force: Force,
@@ -103,13 +108,13 @@ function atomic(
     if (same) same.push(read);
     else byKey.set(read.key, [read]);
     if (last === NOBODY) continue;
-    const own = writes.get(read.key)?.find((each) => each.session === sessionOf[last]);
+    const own = writes.get(read.key)?.find((sessionWrites) => sessionWrites.session === sessionOf[last]);
     const writer = own ? dependencies.lastWriter(own, positionInSession[last]! + 1) : NOBODY;
     if (writer !== NOBODY) force(writer, read);
   }
   for (const seen of new Set(reads.map(({ writer }) => writer))) {
     if (seen === NOBODY) continue;
-    for (const key of shared(writtenKeys[seen]!, byKey)) {
+    for (const key of commonKeys(writtenKeys[seen]!, byKey)) {
       for (const read of byKey.get(key)!) force(seen, read);
     }
   }
@@ -119,21 +124,21 @@ function atomic(
  * Calls `force` for each write that a read must see under causal consistency: each session's last write to that key
  * that happened before the read.
  */
-function causal(
+function forceCausal(
   dependencies: SessionDependencies,
   order: PartialOrder,
   reads: readonly ExternalRead[],
   force: Force,
 ): void {
   for (const read of reads) {
-    for (const each of dependencies.writes.get(read.key) ?? []) {
-      const writer = dependencies.lastWriter(each, order.clockEntry(read.reader, each.session));
+    for (const sessionWrites of dependencies.writes.get(read.key) ?? []) {
+      const writer = dependencies.lastWriter(sessionWrites, order.clockEntry(read.reader, sessionWrites.session));
       if (writer !== NOBODY) force(writer, read);
     }
   }
 }
 
-function shared(set: ReadonlySet<string>, map: ReadonlyMap<string, unknown>): string[] {
+function commonKeys(set: ReadonlySet<string>, map: ReadonlyMap<string, unknown>): string[] {
   return set.size < map.size
     ? [...set].filter((key) => map.has(key))
     : [...map.keys()].filter((key) => set.has(key));

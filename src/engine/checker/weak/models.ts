@@ -1,4 +1,11 @@
-/** Checks a history against the weak consistency models, one independent part of it at a time. */
+/**
+ * Checks a history against the weak consistency models, from sequential consistency down to read
+ * committed, and builds a small proof for each violation.
+ *
+ * The history is split into parts that share no key and no session, and each part is checked
+ * separately. Most models are decided by looking for a cycle among the ordering constraints that
+ * they imply. Only sequential consistency may need a search, which has a step budget.
+ */
 import { sum } from 'd3-array';
 import { Graph, path } from './cycle.ts';
 import type { EdgeCycle } from './cycle.ts';
@@ -13,7 +20,10 @@ import type { ModelProof } from './proof.ts';
 import type { WeakModelTransaction } from './transactions.ts';
 import { contradictionOfViews, saturateEdges } from './views.ts';
 
-/** The weak consistency models, strongest first, so that those implied by a satisfied one can be skipped. */
+/**
+ * The weak consistency models. They are listed strongest first, so that a caller can skip the
+ * models that are implied by a model that holds.
+ */
 export const WEAK_MODELS = [
   'sequential',
   'causal',
@@ -26,18 +36,24 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/** Step limit for the first, quick search for a valid order. The number of transactions is added to it. */
+/**
+ * The step limit for the first, quick search for a valid order. The number of transactions is added
+ * to this limit.
+ */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
-/** Caps the memory for vector clocks, which take 4 bytes per transaction per session. */
+/**
+ * The maximum total size of the vector clocks, which limits their memory. They take one 4-byte
+ * entry per transaction per session.
+ */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
 interface HistoryPart {
   readonly positions: readonly number[];
   readonly transactions: readonly WeakModelTransaction[];
   readonly dependencies: SessionDependencies;
-  /** The happens-before order; null if this part of the history is too large to check. */
+  /** The happens-before order, or null if this part of the history is too large to check. */
   readonly order: PartialOrder | null;
 }
 
@@ -146,7 +162,10 @@ export class WeakModels {
   }
 }
 
-/** Looks for a cycle in the dependencies once real-time order is added. Meant for a few operations only. */
+/**
+ * Looks for a cycle in the dependencies after adding the real-time order. This is slow, so use it
+ * only for a few operations.
+ */
 function contradictionInTime(dependencies: SessionDependencies): EdgeCycle | null {
   const edges = [...dependencies.edges, ...dependencies.realTimeEdges()];
   const order = new PartialOrder(dependencies.transactionCount, dependencies, edges);

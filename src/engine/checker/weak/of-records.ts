@@ -30,7 +30,8 @@ function accessesOf({
     case 'failed':
       return [];
     case 'declined':
-      // A declined update still read a version. A declined CAS only shows that `expected` was not current.
+      // A declined update has still read a version. A declined CAS only shows that `expected` was
+      // not current, so it counts as no read.
       return seen && op.f !== 'cas' ? [read(seen.id)] : [];
     case 'ok':
       if (op.f === 'cas') return [read(op.expected), write];

@@ -1,5 +1,6 @@
 /**
- * A partial order, stored as one vector clock per node. If the given edges form a cycle, the cycle is stored instead.
+ * A partial order of transactions, stored as one vector clock per node so that `precedes` takes
+ * constant time. If the given edges form a cycle, that cycle is stored in `contradiction` instead.
  */
 import { Graph, contradictionIn } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
@@ -11,7 +12,7 @@ export class PartialOrder {
   private readonly sessionOf: Int32Array;
   private readonly positionInSession: Int32Array;
 
-  /** `edges` must include an edge from each node to the next node in its chain. */
+  /** `edges` must include an edge from each node to the next node in its session. */
   constructor(
     size: number,
     { sessions, sessionOf, positionInSession }: SessionChains,
@@ -32,7 +33,10 @@ export class PartialOrder {
     return this.vectorClocks[by * this.sessionCount + chain]!;
   }
 
-  /** The vector clock of transaction `by`. It is a view of internal storage; do not modify it. */
+  /**
+   * Returns the vector clock of transaction `by`. The result is a view of the internal storage, so
+   * do not modify it.
+   */
   clockOf(by: number): Int32Array {
     return this.vectorClocks.subarray(by * this.sessionCount, (by + 1) * this.sessionCount);
   }
@@ -55,8 +59,8 @@ export class PartialOrder {
 }
 
 /**
- * Chains of totally ordered nodes. `sessionOf[node]` is a node's chain (-1 for none), and `positionInSession[node]` is
- * its index in that chain.
+ * The nodes of a graph, grouped into sessions that are each totally ordered. `sessionOf[node]` is a
+ * node's session (-1 for none), and `positionInSession[node]` is its index in that session.
  */
 export interface SessionChains {
   readonly sessions: readonly (readonly number[])[];

@@ -1,6 +1,7 @@
 /**
- * Shrinks a dependency cycle to a small proof, by dropping transactions while the remaining ones still violate the
- * model.
+ * Turns a violation of a weak consistency model into a small proof. It starts from the transactions
+ * that a dependency cycle involves, and drops transactions for as long as the remaining
+ * transactions still violate the model.
  */
 import { Graph, path } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
@@ -11,7 +12,10 @@ import type { Held, WeakModelTransaction } from './transactions.ts';
 /** Checks part of a history against a consistency model. Returns a dependency cycle, or null if the model holds. */
 export type SubsetCheck = (dependencies: SessionDependencies) => EdgeCycle | null;
 
-/** Proof that a history violates a consistency model. Numbers are transaction indices. */
+/**
+ * A proof that a history violates a consistency model. All numbers in it are indices of
+ * transactions.
+ */
 export interface ModelProof {
   /**
    * The kind of proof. `cycle`: the ordering constraints form a cycle. `search`: an exhaustive search found no valid
@@ -58,7 +62,7 @@ export function proofOf(
   // Search for the dependency cycle, unless one was already found above. If the search exceeds its budget, report the
   // violation without a cycle.
   found ??= judge(new SessionDependencies(left)) ?? { edges: [], cycle: [] };
-  const { cycle, support } = unfolded(left, found);
+  const { cycle, support } = withSupportingEdges(left, found);
   const readers = cycle.flatMap(({ why, from, to, reader }) => {
     if (why === 'overwrite') return [reader ?? from];
     return why === 'reads-from' ? [to] : [];
@@ -120,10 +124,10 @@ export function reindexProof(proof: ModelProof, names: readonly number[]): Model
 
 function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycle): number[] {
   if (contradiction.cycle.length === 0) return all.map((_, i) => i);
-  const { cycle, support } = unfolded(all, contradiction);
+  const { cycle, support } = withSupportingEdges(all, contradiction);
   const members = new Set<number>();
   for (const { from, to, reader = to, replaced = to } of [...cycle, ...support]) {
-    for (const each of [from, to, reader, replaced]) members.add(each);
+    for (const member of [from, to, reader, replaced]) members.add(member);
   }
   members.delete(NOBODY);
   return [...members].toSorted(ascending);
@@ -133,7 +137,7 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
  * Returns the cycle with its supporting edges. These are the edges from which the cycle's edges were inferred, and the
  * reads that prove that a transaction of unknown outcome committed.
  */
-function unfolded(
+function withSupportingEdges(
   all: readonly WeakModelTransaction[],
   { edges, cycle }: EdgeCycle,
 ): { readonly cycle: readonly OrderEdge[]; readonly support: readonly OrderEdge[] } {
@@ -142,11 +146,11 @@ function unfolded(
   const needed = new Set(cycle);
   const shown = new Set<number>();
   for (const { from, to, reader = to, rests } of needed) {
-    for (const each of [from, to, reader]) {
-      const by = observedBy[each] ?? NOBODY;
-      if (by === NOBODY || shown.has(each)) continue;
-      shown.add(each);
-      needed.add({ from: each, to: by, why: 'reads-from' });
+    for (const transaction of [from, to, reader]) {
+      const by = observedBy[transaction] ?? NOBODY;
+      if (by === NOBODY || shown.has(transaction)) continue;
+      shown.add(transaction);
+      needed.add({ from: transaction, to: by, why: 'reads-from' });
     }
     if (!rests) continue;
     let graph = graphs.get(rests.edges);

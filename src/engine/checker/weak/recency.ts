@@ -1,3 +1,5 @@
+/** Checks bounded staleness, which limits how far a read may lag behind the latest write. */
+
 import type { HistoryEvent, OperationRecord } from '../../history/history.ts';
 import { INITIAL } from '../../model.ts';
 import type { Micros, OperationId } from '../../model.ts';
@@ -6,8 +8,8 @@ import type { Staleness } from '../staleness.ts';
 import type { ModelProof } from './proof.ts';
 
 /**
- * Staleness limits for a read: at most `k` missed writes, and at most time `t` since the first of them was
- * acknowledged.
+ * The staleness limits for a read: it may miss at most `k` writes, and at most the time `t` may
+ * have passed since the first missed write was acknowledged.
  */
 export interface Bounds {
   readonly k: number;
@@ -17,6 +19,7 @@ export interface Bounds {
 export interface Recency {
   readonly readCount: number;
   readonly worstStaleness: Staleness;
+  /** The first read that exceeded the bounds, or null if none did. */
   readonly first: OperationId | null;
 }
 
@@ -44,7 +47,10 @@ export function recencyOf(
   return { readCount, worstStaleness, first };
 }
 
-/** Proof of a stale read: the read, the write it returned and the earliest write it missed. */
+/**
+ * Builds the proof that a read was stale. The proof consists of the read, the write whose value it
+ * returned, and the earliest write that it missed.
+ */
 export function proofOfLag(records: readonly OperationRecord[], read: number): ModelProof {
   const { seen, op, service, invokedIndex } = records[read]!;
   const writer = records.findIndex(({ id }) => id === seen!.id);

@@ -3,7 +3,7 @@
  * is one transaction; an update both reads and writes. Values are compared only for equality.
  */
 
-/** A key's value; null is the initial value. */
+/** The value of a key. Null stands for the initial value. */
 export type Held = number | string | null;
 
 export interface TransactionAccess {
@@ -16,8 +16,9 @@ export interface WeakModelTransaction {
   readonly accesses: readonly TransactionAccess[];
   readonly session: number;
   /**
-   * False if the outcome is unknown. Such a transaction counts as committed if one of its writes was read. It follows
-   * its session's earlier transactions, but need not precede the later ones.
+   * True if the transaction is known to have committed, and false if its outcome is unknown. In the
+   * latter case it counts as committed if any of its writes was read. It then follows the earlier
+   * transactions of its session, but need not precede the later ones.
    */
   readonly certain: boolean;
   /** Event indices of invocation and completion, for real-time checks. `end` is Infinity if unknown. */

@@ -1,6 +1,7 @@
 /**
- * One session's view of the transaction order: a partial order shared by all sessions, plus edges that only this
- * session has. Keeping the two apart avoids recomputing the shared order.
+ * The order of transactions as one session sees it. It consists of a partial order that all
+ * sessions share, plus edges that apply only to this session. Keeping the two apart avoids
+ * recomputing the shared order for each session.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';
@@ -55,7 +56,10 @@ export class SessionView {
     );
   }
 
-  /** Propagates the vector clock of `newEdge` to the added edges reachable from it. Sets `hasCycle` on a cycle. */
+  /**
+   * Propagates the vector clock of `newEdge` to the added edges that are reachable from it. Sets
+   * `hasCycle` if it finds a cycle.
+   */
   private propagate(newEdge: AddedEdge): void {
     const waiting = [newEdge];
     for (const next of waiting) {

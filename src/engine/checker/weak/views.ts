@@ -1,15 +1,18 @@
 /**
- * Models that need an order in which reads return the latest write:
- * - sequential: one order for all reads, respecting session order (Lamport 1979)
- * - causal: one order per session for its own reads, respecting happens-before (causal memory, Ahamad et al. 1995;
- * CM of POPL 2017)
- * - PRAM: one order per session for its own reads, respecting session order and placing each update after the
- * version it read (Lipton & Sandberg 1988)
+ * Checks the consistency models that require an order in which each read returns the latest write:
+ * - sequential: one order for all reads, which respects session order (Lamport 1979)
+ * - causal: one order per session for its own reads, which respects happens-before (causal memory,
+ *   Ahamad et al. 1995; called CM by Bouajjani et al., POPL 2017)
+ * - PRAM: one order per session for its own reads, which respects session order and places each
+ *   update after the version that it read (Lipton & Sandberg 1988)
  *
- * Reads force edges: a write of x that precedes a read of x precedes the write that was read, and the read
- * precedes any write that replaced it. For one session's reads these edges decide the model (Bouajjani et al. POPL
- * 2017; Wei et al. TPDS 2016). For all reads they can only refute it (Zennou et al. CAV 2019), and interleaving.ts
- * searches further.
+ * Each read forces ordering edges. If a write of x precedes a read of x, it must also precede the
+ * write that the read saw. A read must also precede any write that replaced the value it saw. These
+ * edges are added until a cycle appears or no new edge follows.
+ *
+ * For the reads of one session, this decides the model (Bouajjani et al., POPL 2017; Wei et al.,
+ * TPDS 2016). For all reads together it can only prove a violation (Zennou et al., CAV 2019), so if
+ * it finds no cycle, interleaving.ts searches further.
  */
 import { contradictionIn } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
@@ -31,7 +34,7 @@ export function contradictionOfViews(
   happened = causality(dependencies),
 ): EdgeCycle | null {
   if (memory === 'causal' && happened.contradiction) return happened.contradiction;
-  let pipeline: Shared | null = null;
+  let pipeline: SharedOrder | null = null;
   for (const chain of dependencies.sessions) {
     const reads = readsUntil(dependencies, chain.at(-1)!);
     if (!happened.contradiction) {
@@ -54,16 +57,16 @@ export function contradictionOfViews(
   return null;
 }
 
-interface Shared {
+interface SharedOrder {
   readonly order: PartialOrder;
   readonly edges: readonly OrderEdge[];
 }
 
 /**
- * The order that all sessions agree on under PRAM: each session's operations stay in order, and an update follows the
- * write that it read.
+ * Returns the order on which all sessions agree under PRAM: the operations of each session stay in
+ * order, and an update follows the write that it read.
  */
-export function pipelined(dependencies: SessionDependencies): Shared {
+export function pipelined(dependencies: SessionDependencies): SharedOrder {
   const { transactionCount, writtenKeys, reads } = dependencies;
   const edges = dependencies.edges.filter(
     ({ from, to, why }) =>
@@ -85,7 +88,7 @@ function readsUntil(
 /** Adds all the ordering edges that one session's reads imply. Returns the cycle they form, or null. */
 function contradictionOfView(
   dependencies: SessionDependencies,
-  { order, edges }: Shared,
+  { order, edges }: SharedOrder,
   reads: readonly ExternalRead[],
   own: readonly OrderEdge[],
 ): EdgeCycle | null {
@@ -95,8 +98,8 @@ function contradictionOfView(
     known = view.edges.length;
     for (const { reader, key, writer } of reads) {
       const clock = view.clockOf(reader);
-      for (const each of dependencies.writes.get(key) ?? []) {
-        const seen = dependencies.lastWriter(each, clock[each.session]!);
+      for (const sessionWrites of dependencies.writes.get(key) ?? []) {
+        const seen = dependencies.lastWriter(sessionWrites, clock[sessionWrites.session]!);
         if (seen === NOBODY || seen === writer || view.hasCycle) continue;
         const edge = overwritten(seen, writer, reader, edges.length + view.edges.length);
         if (writer === NOBODY) view.recordContradiction(edge);
@@ -127,17 +130,17 @@ export function saturateEdges(
       const { reader, key, writer } = read;
       const all = writes.get(key) ?? [];
       const seen = all
-        .map((each) => dependencies.lastWriter(each, order.clockEntry(reader, each.session)))
-        .filter((each) => each !== NOBODY && each !== writer);
-      for (const each of foremost(seen, (a, b) => order.precedes(b, a))) {
-        if (writer !== NOBODY && order.precedes(each, writer)) continue;
-        forced.push(overwritten(each, writer, reader, edges.length));
+        .map((sessionWrites) => dependencies.lastWriter(sessionWrites, order.clockEntry(reader, sessionWrites.session)))
+        .filter((other) => other !== NOBODY && other !== writer);
+      for (const other of foremost(seen, (a, b) => order.precedes(b, a))) {
+        if (writer !== NOBODY && order.precedes(other, writer)) continue;
+        forced.push(overwritten(other, writer, reader, edges.length));
       }
       const next = all
-        .map((each) => nextWriter(each, writer, order))
-        .filter((each) => each !== undefined && each !== reader) as number[];
-      for (const each of foremost(next, (a, b) => order.precedes(a, b))) {
-        if (!order.precedes(reader, each)) forced.push(unseen(read, each, edges.length));
+        .map((sessionWrites) => nextWriter(sessionWrites, writer, order))
+        .filter((other) => other !== undefined && other !== reader) as number[];
+      for (const other of foremost(next, (a, b) => order.precedes(a, b))) {
+        if (!order.precedes(reader, other)) forced.push(antiDependencyEdge(read, other, edges.length));
       }
     }
     if (forced.length === 0) return { edges };
@@ -146,13 +149,16 @@ export function saturateEdges(
   }
 }
 
-/** Picks an earliest element of `some` and drops all that follow it. By transitivity, those need no edges. */
+/**
+ * Picks an earliest element of `candidates`, and returns the candidates without the elements that
+ * follow it. By transitivity, the dropped elements need no edges of their own.
+ */
 function foremost(
-  some: readonly number[],
+  candidates: readonly number[],
   precedes: (a: number, b: number) => boolean,
 ): readonly number[] {
-  const first = some.reduce((best, each) => (precedes(each, best) ? each : best), some[0]!);
-  return some.filter((each) => !precedes(first, each));
+  const first = candidates.reduce((best, candidate) => (precedes(candidate, best) ? candidate : best), candidates[0]!);
+  return candidates.filter((candidate) => !precedes(first, candidate));
 }
 
 /** Returns the first transaction in `writers` (all from one session) that follows `writer` in `order`. */
@@ -172,8 +178,11 @@ function nextWriter(
   return writers[low];
 }
 
-/** The anti-dependency edge: a read must precede `next`, the write that overwrote the value read. */
-function unseen({ reader, writer }: ExternalRead, next: number, edges: number): OrderEdge {
+/**
+ * Builds the anti-dependency edge from a read to `next`, the write that overwrote the value that
+ * was read.
+ */
+function antiDependencyEdge({ reader, writer }: ExternalRead, next: number, edges: number): OrderEdge {
   const rests = writer === NOBODY ? {} : { rests: { from: writer, to: next, edges } };
   return { from: reader, to: next, why: 'overwrite', replaced: writer, ...rests };
 }

@@ -1,7 +1,11 @@
 /**
- * Tracks each version's ancestors, for measurement only. A payment descends only from the version it read. A blind
- * write descends from all versions that its client had read or written, and those that its coordinator held on receipt.
- * What clients have seen is costly to follow, so it counts only in a scenario with a workload of blind writes.
+ * Records which versions each version was built on. The count of lost writes uses this graph; the
+ * protocols never see it.
+ *
+ * An update, such as a payment, descends only from the version that it read. A blind write (a write
+ * that reads nothing) descends from the versions that its coordinator held when the write arrived,
+ * and from all versions that its client had read or written. Tracking what each client has seen is
+ * costly, so that is done only in a scenario with a workload of blind writes.
  */
 import { ByOperation } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
@@ -10,22 +14,28 @@ import type { ClientId, Key, VersionId } from '../../model.ts';
 import type { Attempts } from './attempts.ts';
 
 /**
- * A version in the ancestry graph, shared between simulation clones. Its only mutable field, `lastSearchId`, is the id
- * of the last search that visited it.
+ * A version in the ancestry graph. Nodes are shared between clones of a simulation, so they are
+ * immutable except for `lastSearchId`, the id of the last search that visited the node.
  */
 interface VersionNode {
   readonly parents: readonly VersionId[];
-  /** The index of the parent that an update read, or -1. The other parents are versions that it overwrote. */
+  /**
+   * The index in `parents` of the version that an update read, or -1 if there is none. The other
+   * parents are versions that the write overwrote.
+   */
   readonly baseIndex: number;
   /**
-   * The version's position in the order in which versions first reached a replica; -1 until then. A parent always comes
-   * before its children.
+   * The version's position in the order in which versions first reached a replica, or -1 if it has
+   * not reached any yet. A parent always comes before its children.
    */
   readonly appearanceOrder: number;
   lastSearchId: number;
 }
 
-/** A client's list of seen versions of a key is pruned of redundant ancestors once it is this long. */
+/**
+ * When a client's list of the versions that it has seen of a key reaches this length, the ancestors
+ * of each newly seen version are removed from the list.
+ */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 
@@ -41,13 +51,19 @@ export class Ancestry {
     this.recordAppearance(INITIAL);
   }
 
-  /** Called when a write starts. Makes its `version` descend from every version of `key` that the client has seen. */
+  /**
+   * Makes the `version` of a new write descend from every version of `key` that its client has
+   * seen. Call it when the write starts.
+   */
   beginWrite(version: VersionId, client: ClientId, key: Key): void {
     const known = this.seenBySession.get(key)?.[client];
     if (known) this.set(version, known, this.appearanceOrderOf(version));
   }
 
-  /** Records the versions that an operation showed to its client: the one it read, and the one it may have written. */
+  /**
+   * Records the versions that an operation showed to its client: the version that it read, and the
+   * version that it may have written.
+   */
   recordAnswer({ id, client, op, outcome, seen }: OperationRecord, attempts: Attempts): void {
     if (seen) this.recordSeen(attempts.find(seen), client, op.key);
     if (op.f !== 'read' && (outcome === 'ok' || outcome === 'unknown'))
@@ -105,8 +121,8 @@ export class Ancestry {
     for (const candidate of candidates)
       oldest = Math.min(oldest, this.appearanceOrderOf(candidate));
     const found: VersionId[] = [];
-    this.someAncestor(version, oldest, (each) => {
-      if (candidates.has(each)) found.push(each);
+    this.someAncestor(version, oldest, (ancestor) => {
+      if (candidates.has(ancestor)) found.push(ancestor);
       return false;
     });
     return found;
@@ -118,13 +134,17 @@ export class Ancestry {
     return this.someAncestor(
       version,
       this.appearanceOrderOf(ancestor),
-      (each) => each === ancestor,
+      (candidate) => candidate === ancestor,
     );
   }
 
-  /** The versions among `others` and their ancestors that `version` does not descend from. */
+  /**
+   * Returns the versions, among `others` and their ancestors, from which `version` does not
+   * descend.
+   */
   missingFrom(version: VersionId, others: readonly VersionId[]): VersionId[] {
-    // Going from the newest to the oldest, a version's children are all seen before it, so each is visited once.
+    // Walk from the newest version to the oldest. All children of a version then come before it, so
+    // each version is visited only once.
     const isMissing = new Map(others.map((other) => [other, true])).set(version, false);
     const missing = new Set<VersionId>();
     while ([...isMissing.values()].includes(true)) {
@@ -149,13 +169,16 @@ export class Ancestry {
     return copy;
   }
 
-  /** True if `version` or one of its ancestors satisfies `ends`. Skips ancestors older than `oldest`. */
+  /**
+   * Returns true if `version` or any of its ancestors satisfies `predicate`. Skips the ancestors
+   * whose `appearanceOrder` is less than `oldest`.
+   */
   private someAncestor(
     version: VersionId,
     oldest: number,
-    ends: (version: VersionId) => boolean,
+    predicate: (version: VersionId) => boolean,
   ): boolean {
-    if (ends(version)) return true;
+    if (predicate(version)) return true;
     const search = ++searches;
     const ahead = [this.parentsOf(version)];
     for (let parents = ahead.pop(); parents !== undefined; parents = ahead.pop()) {
@@ -170,7 +193,7 @@ export class Ancestry {
           known.lastSearchId = search;
           if (known.parents.length > 0) ahead.push(known.parents);
         }
-        if (ends(parent)) return true;
+        if (predicate(parent)) return true;
       }
     }
     return false;

@@ -1,6 +1,7 @@
 /**
- * The invariants of the count of lost writes, which run/assertions.ts switches on. They hold what the meter believes
- * against what clients were told and what replicas store.
+ * Runtime assertions for the meter that counts lost writes, which are switched on by
+ * run/assertions.ts. They compare the meter's own records with the replies that clients received
+ * and the values that replicas store.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
@@ -22,7 +23,7 @@ export const meterAssertions: { active: ReturnType<typeof createMeterAssertions>
 };
 
 export const createMeterAssertions = (fail: FailAssertion) => ({
-  /** The meter is about to count `write` as lost. */
+  /** Checks the invariants just before the meter counts `write` as lost. */
   losing({ holdings, losses }: Meter, watched: LiveRunState, write: OperationRecord): void {
     const { id: version, op, outcome } = write;
     const { key } = op;
@@ -38,7 +39,7 @@ export const createMeterAssertions = (fail: FailAssertion) => ({
     }
   },
 
-  /** A replica has replaced the version `before` with `version`. */
+  /** Checks the invariants after a replica has replaced the version `before` with `version`. */
   stored(meter: Meter, history: History, version: VersionId, before: VersionId | undefined): void {
     const { holdings, suspects, losses } = meter;
     const base = holdings.ancestry.baseOf(version);

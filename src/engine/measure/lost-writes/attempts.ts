@@ -1,7 +1,11 @@
 /**
- * Tells apart the attempts of a retried update. Another coordinator does not know the first attempt, so it reads anew
- * and writes a second value under the same id. In the ancestry, the first attempt has the operation's id, and each
- * later one an id that no client uses.
+ * Distinguishes the attempts of a retried update. If the retry goes to another coordinator, that
+ * coordinator does not know about the first attempt. It reads the key again, and writes a second
+ * value under the same operation id.
+ *
+ * The ancestry graph (ancestry.ts) needs a separate version id for each attempt. The first attempt
+ * keeps the operation's id, and each later attempt gets an id from a client number that no real
+ * client uses.
  */
 import { ByOperation } from '../../history/by-operation.ts';
 import { operationId } from '../../model.ts';
@@ -9,7 +13,7 @@ import type { ClientId, OperationId, Value, VersionId } from '../../model.ts';
 
 export class Attempts {
   private readonly unusedClient: ClientId;
-  /** What each attempt wrote. */
+  /** The value that each attempt wrote. */
   private values = new ByOperation<Value>();
   private byOperation = new ByOperation<readonly VersionId[]>();
   private laterCount = 0;
@@ -34,12 +38,16 @@ export class Attempts {
     return this.values.get(version)?.id ?? version;
   }
 
-  /** The known attempt that wrote `value`. Two can write the same amount, but replicas pass on the object itself. */
+  /**
+   * Returns the version id of the attempt that wrote `value`. Two attempts can write the same
+   * amount, so it first compares by object identity, which works because replicas pass on the same
+   * object.
+   */
   find(value: Value): VersionId {
     const all = this.byOperation.get(value.id);
     return (
-      all?.find((one) => this.values.get(one) === value) ??
-      all?.find((one) => this.values.get(one)?.data === value.data) ??
+      all?.find((attempt) => this.values.get(attempt) === value) ??
+      all?.find((attempt) => this.values.get(attempt)?.data === value.data) ??
       value.id
     );
   }

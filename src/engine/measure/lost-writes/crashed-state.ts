@@ -11,9 +11,9 @@ const NOTHING: Held = new Map();
 const NO_SLOTS: readonly Slot[] = [];
 
 export class CrashedState {
-  /** By replica index: the versions that the replica held when it crashed. Kept while it is down. */
+  /** For each replica that is down, the versions that it held when it crashed. */
   private heldAtCrash: Held[] = [];
-  /** By version: the replicas that lost it in a crash. */
+  /** For each version, the replicas that lost it in a crash. */
   private lostInCrashBy = new ByOperation<readonly Slot[]>();
 
   clone(): CrashedState {

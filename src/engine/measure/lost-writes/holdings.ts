@@ -1,4 +1,8 @@
-/** Which version of each key each replica holds, and so which writes the replicas include. */
+/**
+ * Tracks which version of each key each replica holds. Together with the ancestry of those
+ * versions, this shows which writes the replicas still include. Replicas are identified by their
+ * "slot", an index over the replicas of all services.
+ */
 import type { OperationRecord } from '../../history/history.ts';
 import type { Slot } from '../../kernel/ports.ts';
 import type { Key, VersionId } from '../../model.ts';
@@ -13,7 +17,10 @@ export class Holdings {
   ancestry = new Ancestry();
   attempts: Attempts;
   crashed = new CrashedState();
-  /** The replicas of each service that is followed. One that starts under a log is followed from its first switch. */
+  /**
+   * The replicas of each tracked service. A service that starts with a replicated log is tracked
+   * only from its first mode switch.
+   */
   private slotsByService: ReadonlyMap<string, readonly Slot[]>;
   private bySlot: Map<Key, VersionId>[];
 
@@ -38,17 +45,17 @@ export class Holdings {
     this.slotsByService = new Map([...this.slotsByService, [service, slots]]);
   }
 
-  /** Empty if the service is not followed. */
+  /** Returns the replicas of a service, or an empty list if the service is not tracked. */
   slotsOf({ service }: { readonly service: string }): readonly Slot[] {
     return this.slotsByService.get(service) ?? NO_SLOTS;
   }
 
-  /** What a replica holds, for the meter to update. */
+  /** Returns the versions that a replica holds, by key. The caller may update the returned map. */
   on(slot: Slot): Map<Key, VersionId> {
     return this.bySlot[slot]!;
   }
 
-  /** A replica that is down holds nothing. Returns what it held. */
+  /** Clears the versions of a replica that has crashed, and returns the versions that it held. */
   crash(slot: Slot): ReadonlyMap<Key, VersionId> {
     const held = this.on(slot);
     this.bySlot[slot] = new Map();
@@ -60,7 +67,7 @@ export class Holdings {
     return slots.map((slot) => this.on(slot).get(key)).filter((held) => held !== undefined);
   }
 
-  /** True if a live replica holds the write, or a version that was built on it. */
+  /** Returns true if a live replica holds the write, or a version that was built on it. */
   include(write: OperationRecord): boolean {
     return this.attempts.of(write.id).some((version) => this.includeAttempt(write, version));
   }
@@ -77,7 +84,7 @@ export class Holdings {
     return false;
   }
 
-  /** True if a replica that is down included the write when it crashed. */
+  /** Returns true if a replica that is now down included the write when it crashed. */
   crashedWith({ id, op }: OperationRecord): boolean {
     const had = this.crashed.versionsOnCrashed(op.key);
     return this.attempts

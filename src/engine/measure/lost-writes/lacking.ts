@@ -1,14 +1,17 @@
 /**
- * Finds the confirmed updates that an answer lacks: those that ended before it was asked, and that the version which it
- * read was not built on.
+ * Finds the confirmed updates that are missing from the answer to a request. An update is missing
+ * if it was confirmed before the request began, and the version that the request read was not built
+ * on it.
  *
- * Walking a version's ancestry for every answer would take quadratic time. So each version that was read keeps a linked
- * list of the updates that it lacks, latest confirmation first. A version shares the tail of that list with the version
- * it was built on, and examines only the updates that were confirmed since. Each node also keeps a summary of its tail,
- * which is computed again only after a write in that tail was lost, or its loss was retracted.
+ * Walking a version's ancestry for every answer would take quadratic time. So each version that was
+ * read keeps a linked list of the updates that it lacks, with the latest confirmation first. A
+ * version shares the tail of that list with the version that it was built on, and examines only the
+ * updates that were confirmed since. Each list node also caches a summary of its tail. The summary
+ * is computed again only after a write in that tail was reported as lost, or such a report was
+ * retracted.
  *
- * Everything here is a cache of what the history, the ancestry and the list of losses say. A clone of the simulation
- * starts with an empty one, so no result may depend on what was asked earlier.
+ * Everything here is a cache of facts from the history, the ancestry and the list of lost writes. A
+ * clone of the simulation starts with an empty cache, so no result may depend on earlier queries.
  */
 import { firstWhere } from '../../bisect.ts';
 import { ByKey } from '../../history/by-key.ts';
@@ -31,31 +34,42 @@ interface ListNode {
   /** The write's index among the confirmed writes of its key. */
   readonly position: number;
   readonly earlier: ListNode | null;
-  /** Covers this node and all earlier ones. It is valid unless a loss among them changed after `summarizedAt`. */
+  /**
+   * The cached summary of this node and all earlier nodes. It is valid unless any of their writes
+   * became lost, or stopped being lost, after `summarizedAt`.
+   */
   summary: LackedWrites | null;
   summarizedAt: number;
 }
 
 interface VersionEntry {
-  /** How many of the key's confirmed writes have been examined. */
+  /** The number of the key's confirmed writes that have been examined for this version. */
   examined: number;
   list: ListNode | null;
   /**
-   * An update counts only if it was invoked after this event. A version that descends from a blind write may lack any
-   * update that began before that write ended. The value is infinite if the version's ancestry is not known.
+   * An event index. An update can count as missing only if it was invoked after this event, because
+   * a version that descends from a blind write may rightly lack any update that began before the
+   * blind write ended. The value is Infinity if the version's ancestry is not known.
    */
   readonly countsAfter: number;
 }
 
 interface KeyState {
-  /** A key has its own entries, because all keys share the id of the initial version. */
+  /**
+   * The entry of each version of this key. Entries are stored per key, because the initial versions
+   * of all keys share one id.
+   */
   readonly entries: Map<VersionId, VersionEntry>;
   /**
-   * For each confirmed write, this holds the length of `losses.changes` when that write, or an earlier one, was last
-   * lost or retracted. A summary that was computed before then is invalid.
+   * For each confirmed write, the length that `losses.changes` had when that write or an earlier
+   * write last became lost or stopped being lost. A summary that was computed before then is
+   * invalid.
    */
   readonly changedAt: number[];
-  /** The earliest confirmation among the writes whose loss has changed, and that `changedAt` does not reflect yet. */
+  /**
+   * The event index of the earliest confirmation among the writes whose lost status has changed
+   * since `changedAt` was last updated. It is Infinity if there is no such write.
+   */
   earliestChange: number;
 }
 
@@ -75,7 +89,11 @@ export class LackingWrites {
     for (const { version } of switches.rolledBackEarlier) this.rolledBack.set(version, true);
   }
 
-  /** Call when `answer` ends. Returns null if it lacks nothing, or if the ancestry of what it read is not known. */
+  /**
+   * Returns a summary of the confirmed updates that `answer` lacks. Call it when the operation
+   * completes. Returns null if nothing is missing, or if the ancestry of the version read is not
+   * known.
+   */
   of(answer: OperationRecord, confirmed: Confirmed, history: History): LackedWrites | null {
     const key = this.stateOf(answer);
     const version = this.versionReadBy(answer, history);
@@ -97,8 +115,10 @@ export class LackingWrites {
   }
 
   /**
-   * A log can apply several writes in one step, and the ancestry then knows only the last. All versions in a log lack
-   * the same writes from before the switch, so any that a replica holds can stand for the others.
+   * Returns the version whose ancestry to examine for an answer. That is normally the version that
+   * the answer read. But a replicated log can apply several writes in one step, and the ancestry
+   * then knows only the last of them. All versions in a log lack the same writes from before the
+   * mode switch, so in that case any log version that a replica holds is used instead.
    */
   private versionReadBy(answer: OperationRecord, history: History): VersionId {
     const { holdings } = this;
@@ -112,7 +132,10 @@ export class LackingWrites {
     return write !== undefined && this.switches.hasAny && this.switches.wentThroughLog(write);
   }
 
-  /** Makes the entry of `version` from that of its nearest ancestor which has one. */
+  /**
+   * Creates the entry of `version`, starting from the entry of its nearest ancestor that has an
+   * entry.
+   */
   private inherit(
     { entries }: KeyState,
     version: VersionId,
@@ -120,10 +143,13 @@ export class LackingWrites {
     history: History,
   ): VersionEntry {
     const { ancestry, attempts } = this.holdings;
-    // The ancestor's list may name the writes between it and `version`. It is kept only up to the first of those.
+    // The ancestor's list may contain writes that lie between the ancestor and `version`, and that
+    // `version` therefore does not lack. So reuse only the part of the list that was confirmed
+    // before the first of those writes.
     let keptUntil = Infinity;
     let ancestor: VersionEntry | undefined;
-    // A retry across a switch of mode can put a cycle in the chain, so the walk is bounded.
+    // Walk up the chain of versions. Limit the number of steps, because a retry across a mode
+    // switch can create a cycle in the chain.
     for (let at = version, steps = 0; !(ancestor = entries.get(at)); steps++) {
       const write = history.operation(attempts.operationOf(at));
       const parents = ancestry.parentsOf(at);
@@ -157,7 +183,8 @@ export class LackingWrites {
     const positions: number[] = [];
     for (let position = from; position < confirmed.length; position++) {
       const write = confirmed.at(position)!;
-      // The ancestry of the current log is incomplete. A log orders its writes, so `StalenessMeter` suffices for them.
+      // Skip the writes in the current log, because their ancestry is incomplete. A log orders its
+      // writes, so `StalenessMeter` already detects reads that miss them.
       const counts = write.op.f === 'update' && !this.isInLog(write);
       if (counts && write.id !== version && write.invokedIndex > entry.countsAfter)
         positions.push(position);
@@ -174,7 +201,10 @@ export class LackingWrites {
     }
   }
 
-  /** Marks the summaries that the latest losses and retractions have made invalid. */
+  /**
+   * Invalidates the cached summaries that contain a write that has since become lost, or stopped
+   * being lost.
+   */
   private readLossChanges(key: KeyState, confirmed: Confirmed, history: History): void {
     const { changes } = this.losses;
     while (this.changesRead < changes.length) {
@@ -208,7 +238,10 @@ export class LackingWrites {
   }
 }
 
-/** The entry of a version that was not built on another: the initial value, a blind write, or an unknown one. */
+/**
+ * Creates the entry of a version that was not built on another version: the initial value, a blind
+ * write, or a version of unknown origin.
+ */
 function rootEntry(version: VersionId, write: OperationRecord | undefined): VersionEntry {
   if (version === INITIAL) return { examined: 0, list: null, countsAfter: -1 };
   const isConfirmedBlindWrite = write?.outcome === 'ok' && write.op.f !== 'update';
@@ -216,13 +249,13 @@ function rootEntry(version: VersionId, write: OperationRecord | undefined): Vers
   return { examined: 0, list: null, countsAfter };
 }
 
-/** The part of a list that was confirmed before the history's event `index`. */
+/** Returns the part of a list whose writes were confirmed before the event index `index`. */
 function confirmedBefore(list: ListNode | null, index: number): ListNode | null {
   while (list && list.write.finishedIndex >= index) list = list.earlier;
   return list;
 }
 
-/** The number of writes that were confirmed before the history's event `index`. */
+/** Returns the number of writes that were confirmed before the event index `index`. */
 function positionAt(confirmed: Confirmed, index: number): number {
   return firstWhere(0, confirmed.length, (at) => confirmed.at(at)!.finishedIndex >= index);
 }
@@ -232,7 +265,10 @@ function balanceChangeOf({ op }: OperationRecord): number | null {
   return op.change.kind === 'pay' ? -op.change.amount : op.change.amount;
 }
 
-/** Adds a write that was confirmed after all those in `earlier`. */
+/**
+ * Returns the summary `earlier` extended by one more write, which was confirmed after all writes in
+ * `earlier`.
+ */
 function withWrite(
   earlier: LackedWrites | null,
   write: OperationRecord,
@@ -242,8 +278,8 @@ function withWrite(
   const surviving = isLost ? 0 : 1;
   if (!earlier) return { surviving, oldest: write, example: write, balanceChange: change };
   const total = earlier.balanceChange;
-  // A surviving write is preferred as the example, because it is what makes the answer stale. After that, the user's
-  // own write is preferred, and then the latest.
+  // Choose the write to show as the example. Prefer a write that is not lost, because that is what
+  // makes the answer stale. After that, prefer the user's own write, and then the latest write.
   const isFirstSurvivor = !isLost && earlier.surviving === 0;
   const isEqual = isLost === (earlier.surviving === 0);
   const isExample = isFirstSurvivor || (isEqual && (write.byHand || !earlier.example.byHand));

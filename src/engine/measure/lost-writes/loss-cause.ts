@@ -1,4 +1,7 @@
-/** Names what replaced a lost write, and why. */
+/**
+ * Finds which write replaced a lost write, and the cause of the loss: a mode switch, a crash, clock
+ * skew or a concurrent write.
+ */
 import type { OperationRecord } from '../../history/history.ts';
 import type { Slot } from '../../kernel/ports.ts';
 import type { Micros } from '../../model.ts';
@@ -8,13 +11,16 @@ import type { CrashedState } from './crashed-state.ts';
 import type { Evidence } from './definition.ts';
 
 interface Circumstances {
-  /** The write that replaced the lost one. */
+  /** The write that replaced the lost write. */
   readonly winner: OperationRecord | undefined;
-  /** True if the winner has the later timestamp. */
+  /** True if `winner` has a later timestamp than the lost write. */
   readonly byStamp: boolean;
-  /** False if the lost write's coordinator never stored it, because it held a newer version. */
+  /**
+   * True if the lost write got a timestamp. It has none if its coordinator never stored it, because
+   * the coordinator held a newer version.
+   */
   readonly hasStamp: boolean;
-  /** When the write's service last switched its mode, or 0. */
+  /** The time at which the write's service last switched its mode, or 0 if it never has. */
   readonly switchedAt: Micros;
   readonly slots: readonly Slot[];
   readonly crashedState: CrashedState;
@@ -55,7 +61,8 @@ function causeOfLoss(
   const answeredBy = winner?.reply?.answeredBy ?? [];
   if (answeredBy.some((replica) => crashedState.hasForgotten(slots[replica]!, write.id)))
     return 'crash';
-  // If the winning write finished before the lost one began, only clock skew can have let it win.
+  // If the winning write finished before the lost write began, it can only have won because of
+  // clock skew.
   const isOlder = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
   return isOlder && (byStamp || !hasStamp) ? 'skew' : 'concurrent-lww';
 }

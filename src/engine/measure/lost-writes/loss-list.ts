@@ -1,6 +1,10 @@
 /**
- * The writes that were found to be lost. An update may read a write just before every replica replaces it, and bring
- * its effect back. So a loss is reported only once the updates under way have written or ended, and can be retracted.
+ * The list of writes that were found to be lost.
+ *
+ * A loss may turn out to be temporary. An update can read a write just before every replica
+ * replaces that write, and then bring its effect back. So a loss is reported only after the updates
+ * that were in progress on its key have written their value or ended. Even after that, a loss can
+ * be retracted.
  */
 import { ByOperation } from '../../history/by-operation.ts';
 import { ChunkedList } from '../../history/chunked-list.ts';
@@ -18,15 +22,21 @@ export class LossList {
   private unreported: { loss: LostWrite; waitsFor: readonly OperationId[] }[] = [];
   private byVersion = new ByOperation<LostWrite | null>();
   private cached: readonly LostWrite[] | null = null;
-  /** The updates that have neither written nor ended. The key is null until a coordinator has the request. */
+  /**
+   * The updates that have neither written a value nor ended, each with its key. The key is null
+   * until a coordinator has received the request.
+   */
   private updates = new Map<OperationId, Key | null>();
 
-  /** The first reported loss of each write, even if it was retracted since. */
+  /** The first reported loss of each write, including the losses that were retracted later. */
   get found(): Growing<LostWrite> {
     return this.firstReports;
   }
 
-  /** Each write that has entered or left `current`, in that order. */
+  /**
+   * A log of the changes to `current`: a write's id is appended whenever the write is added or
+   * removed.
+   */
   get changes(): Growing<VersionId> {
     return this.changedVersions;
   }
@@ -35,6 +45,7 @@ export class LossList {
     return this.reported.length + this.unreported.length > 0;
   }
 
+  /** The losses that have been reported and not retracted. */
   get current(): readonly LostWrite[] {
     const { items } = this.reported;
     if (this.retractions === 0) return items;
@@ -45,7 +56,10 @@ export class LossList {
     return Boolean(this.byVersion.get(version));
   }
 
-  /** True if the write is in `current`. Unlike `has`, this leaves out a loss that is not reported yet. */
+  /**
+   * Returns true if the write is in `current`. Unlike `has`, this is false for a loss that has not
+   * been reported yet.
+   */
   isListed(version: VersionId): boolean {
     return this.listed.get(version) === true;
   }
@@ -72,7 +86,10 @@ export class LossList {
     this.byVersion.set(loss.version, loss);
   }
 
-  /** Reports losses in the order in which they happened. */
+  /**
+   * Reports the losses that no longer wait for an update. Losses are reported in the order in which
+   * they happened, so a waiting loss also holds back all later losses.
+   */
   report(): void {
     if (this.unreported.length === 0) return;
     const waiting = this.unreported.findIndex(({ waitsFor }) =>
@@ -104,7 +121,7 @@ export class LossList {
 
   retract(version: VersionId): void {
     const loss = this.byVersion.get(version);
-    if (!this.unreported.some((one) => one.loss === loss))
+    if (!this.unreported.some((entry) => entry.loss === loss))
       this.retractedAfterReport.set(version, true);
     if (this.isListed(version)) this.setListed(version, false);
     this.byVersion.set(version, null);
@@ -117,6 +134,7 @@ export class LossList {
     this.changedVersions.push(version);
   }
 
+  /** Returns true unless the loss has been retracted. */
   private stands(loss: LostWrite): boolean {
     return this.byVersion.get(loss.version) === loss;
   }

@@ -1,10 +1,12 @@
 /**
- * Keeps the count of lost writes up to date as a run goes. definition.ts says what counts as lost.
- *
- * 1. After each step of a replica, `holdings` learns which versions it stores.
- * 2. A confirmed write that no live replica includes becomes a suspect.
- * 3. `confirmLosses` judges the suspects, and moves the lost ones to `losses`.
- * 4. A loss is retracted if a replica later stores an update that was built on it.
+ * Keeps the count of lost writes up to date as a run proceeds. A write is lost if it was confirmed
+ * to its client, and no replica's value includes it any more; definition.ts has the details. The
+ * meter works in four steps:
+ * - After each step of a replica, `holdings` records which versions the replica stores.
+ * - A confirmed write that no live replica includes is added to `suspects`, the writes that may be
+ *   lost.
+ * - `confirmLosses` checks the suspects, and moves those that are certainly lost to `losses`.
+ * - A loss is retracted if a replica later stores an update that was built on the lost write.
  */
 import { ByOperation } from '../../history/by-operation.ts';
 import type { Growing } from '../../history/chunked-list.ts';
@@ -40,11 +42,17 @@ export class LostWrites {
   /** Each version's timestamp when it first appeared on a Dynamo replica. */
   stamps = new Stamps();
   private switches = new ModeSwitches();
-  /** Lost writes that a late hint put back on a replica, where they may be all that keeps their ancestors. */
+  /**
+   * The lost writes that a late hint has put back on a replica. Such a write may be the only stored
+   * version that still includes its ancestors.
+   */
   private restored = new ByOperation<true>();
-  /** For each write that has reached a coordinator: whether it did so more than once. */
+  /** For each write that has reached a coordinator, true if it has done so more than once. */
   private retried = new ByOperation<boolean>();
-  /** This cache is made on first use, and dropped whenever a log adds to the ancestry of old versions. */
+  /**
+   * A cache for `lackedBy`. It is created on first use, and dropped whenever a replicated log
+   * reveals new ancestors of old versions.
+   */
   private lacking: LackingWrites | null = null;
 
   constructor(world: World, holdings = new Holdings(world)) {
@@ -63,7 +71,10 @@ export class LostWrites {
     return copy;
   }
 
-  /** Every write that is lost now: those in `losses`, and those that a forked log has rolled back. */
+  /**
+   * Returns every write that is lost now: the writes in `losses`, and the writes that a forked log
+   * has rolled back.
+   */
   all(watched: LiveRunState): readonly LostWrite[] {
     const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
     const { rolledBackEarlier } = this.switches;
@@ -72,13 +83,19 @@ export class LostWrites {
     return [...new Map(all.map((write) => [write.version, write])).values()];
   }
 
-  /** The writes since the service's last switch that the winning branch of its log lacks. */
+  /**
+   * Returns the confirmed writes since the service's last mode switch that are missing from the
+   * winning branch of its log.
+   */
   rolledBack(index: number, watched: LiveRunState): readonly LostWrite[] {
     const service = this.world.services[index]!;
     return rolledBack(service, watched, this.switches.timeOf(service.name));
   }
 
-  /** The confirmed writes that a live replica holds, and that reconciling would erase. `lost` is what `all` returned. */
+  /**
+   * Returns the writes that are at risk: confirmed writes that a live replica still holds, but that
+   * would be erased if the replicas were reconciled. Pass the result of `all` as `lost`.
+   */
   atRisk(watched: LiveRunState, lost: readonly LostWrite[]): VersionId[] {
     const undone = lost.filter(({ cause }) => cause === 'rollback').map(({ version }) => version);
     const forked = undone.length > 0 ? this.world.services : [];
@@ -89,7 +106,11 @@ export class LostWrites {
     return [...undone.filter((id) => held.has(id)), ...outdated];
   }
 
-  /** The updates among `confirmed` that an answer lacks. A service that has always had a log is not tracked. */
+  /**
+   * Returns a summary of the updates in `confirmed` that are missing from an answer. Returns null
+   * if none is missing, or if the service has always used a replicated log and is therefore not
+   * tracked.
+   */
   lackedBy(
     answer: OperationRecord,
     confirmed: Growing<OperationRecord>,
@@ -104,7 +125,10 @@ export class LostWrites {
     return write !== undefined && canBeLost(write, this.world, this.switches);
   }
 
-  /** A blind write is built on every version of its key that its client has seen. */
+  /**
+   * Handles the start of an operation. A blind write (a write that reads nothing) counts as built
+   * on every version of its key that its client has seen.
+   */
   onOperationStart(record: OperationRecord): void {
     this.losses.onInvoked(record);
     if (record.op.f !== 'write' || this.holdings.slotsOf(record).length === 0) return;
@@ -112,14 +136,14 @@ export class LostWrites {
   }
 
   /**
-   * Call before a coordinator handles a write. A blind write is meant to overwrite the versions on the replicas `there`,
-   * so it counts as built on them.
+   * Records that a coordinator is about to handle a write. A blind write is meant to overwrite the
+   * versions that `replicas` hold, so it counts as built on those versions.
    */
-  onCoordinating({ id, op }: Request, there: readonly ReplicaView[]): void {
+  onCoordinating({ id, op }: Request, replicas: readonly ReplicaView[]): void {
     const { ancestry, attempts } = this.holdings;
     this.losses.onCoordinated(id, op.key);
     if (op.f === 'write') {
-      for (const view of there)
+      for (const view of replicas)
         ancestry.addParent(id, attempts.find(view.protocol.held(view.state!, op.key)));
     }
     const hasAppeared = ancestry.hasAppeared(id);
@@ -127,7 +151,11 @@ export class LostWrites {
     if (hasAppeared) this.suspects.recheckKey(op.key);
   }
 
-  /** Records what the client has now seen. A write may already be lost when it is confirmed. */
+  /**
+   * Handles the end of an operation. It records what the client has now seen, and adds a confirmed
+   * write to the suspects if no replica includes it, since a write may already be lost when it is
+   * confirmed.
+   */
   onOperationEnd(record: OperationRecord): void {
     const { holdings } = this;
     this.losses.onEnded(record.id);
@@ -147,13 +175,15 @@ export class LostWrites {
     const { holdings, stamps, switches } = this;
     const { lastWrites, wasFollowed } = switches.after(now, service, watched, holdings, stamps);
     if (!wasFollowed) {
-      // The service is followed only from now on, so catch up with what its clients have seen and its replicas hold.
+      // The service is tracked only from now on, so catch up on what its clients have seen and what
+      // its replicas hold.
       for (const record of this.world.overwrites ? watched.history.records : [])
         if (record.service === service.name)
           holdings.ancestry.recordAnswer(record, holdings.attempts);
       for (const slot of service.slots) this.afterReplicaStep(slot, watched, null);
     }
-    // Only a key's owners hold it from now on, and their logs may have lacked its last writes.
+    // From now on, only a key's owners hold that key. Their logs may have lacked the key's last
+    // writes, so check whether those writes are lost.
     for (const version of lastWrites) this.suspectWithAncestors(version, watched.history);
   }
 
@@ -164,10 +194,14 @@ export class LostWrites {
     }
   }
 
-  /** Rechecks every suspect, now that it is known what survived on the replica's disk. */
+  /**
+   * Handles the restart of a replica. All suspects are checked again, because it is now known what
+   * survived on the replica's disk.
+   */
   onRestart(slot: Slot, watched: LiveRunState): void {
     const { holdings } = this;
-    // A log's versions are learnt in order at the first switch. One recorded here would lack its ancestors.
+    // Skip a service that is not tracked yet. The versions in its log are read in order at the
+    // first mode switch, and a version that was recorded here would lack its ancestors.
     const { name } = this.world.services[watched.replicas[slot]!.service]!;
     if (holdings.slotsOf({ service: name }).length === 0) return;
     this.afterReplicaStep(slot, watched, null);
@@ -175,7 +209,10 @@ export class LostWrites {
     this.suspects.recheckAll();
   }
 
-  /** Call when a message or a hint that carried `versions` ceases to exist. */
+  /**
+   * Marks the suspects among `versions` for another check. Call it when a message or a hint that
+   * carried these versions no longer exists.
+   */
   onCarrierGone(versions: readonly VersionId[], history: History): void {
     if (this.suspects.isEmpty) return;
     for (let i = 0; i < versions.length; i++) {
@@ -186,8 +223,9 @@ export class LostWrites {
   }
 
   /**
-   * Call after a replica handles an input. Looks at the `changed` keys, or at all if that is null. Returns the versions
-   * that no replica held before.
+   * Records the versions that a replica stores after it has handled an input. It looks at the
+   * `changed` keys, or at all keys if `changed` is null. Returns the versions that no replica held
+   * before.
    */
   afterReplicaStep(
     slot: Slot,
@@ -204,12 +242,12 @@ export class LostWrites {
     const keysToCheck = changed ?? keys;
     const leftLog = this.switches.hasLeftLog(replica);
     if (leftLog) this.lacking = null;
-    let newborn = NONE;
-    protocol.created?.(state).forEach((born) => {
-      const version = this.attemptOf(born);
-      if (ancestry.recordAppearance(version) && version === born.value.id)
-        newborn = appended(newborn, version);
-      this.recordNewVersion(born, version);
+    let newVersions = NONE;
+    protocol.created?.(state).forEach((created) => {
+      const version = this.attemptOf(created);
+      if (ancestry.recordAppearance(version) && version === created.value.id)
+        newVersions = appended(newVersions, version);
+      this.recordNewVersion(created, version);
     });
     for (let i = 0; i < keysToCheck.length; i++) {
       const key = keysToCheck[i]!;
@@ -219,25 +257,28 @@ export class LostWrites {
         ? this.attemptOf(versionsOn(replica)(key) ?? { value })
         : id;
       const before = held.get(key);
-      // Under a log, every replica held every key. Now only the key's owners do.
+      // The replica has just switched away from a log, under which every replica held every key.
+      // Drop the keys that it does not own.
       if (leftLog && before !== undefined && !protocol.responsible(state, key)) {
         held.delete(key);
         this.suspectWithAncestors(before, history);
         this.suspects.recheckKey(key);
       }
-      // A write by another service goes through Raft, so it cannot be lost.
+      // Skip a key that is unchanged or that the replica does not own. Also skip a write by another
+      // service, because it goes through Raft and so cannot be lost.
       if (version === before || clientOf(version) >= CALLERS || !protocol.responsible(state, key))
         continue;
       const isNew = ancestry.recordAppearance(version);
       if (isNew) {
-        if (version === id) newborn = appended(newborn, version);
+        if (version === id) newVersions = appended(newVersions, version);
         this.recordNewVersion(versionsOn(replica)(key), version);
       }
       if (this.switches.hasAny) {
         const change = { replica, key, before, version, isNew, leftLog };
         this.switches.learnParents(change, name, this.holdings, history);
       }
-      // In this order: once `version` is held, all its ancestors look kept, and nothing would be retracted.
+      // Retract losses before recording `version` as held. Otherwise all its ancestors would
+      // already count as included, and nothing would be retracted.
       this.retractLossesBehind(version, history);
       held.set(key, version);
       if (before !== undefined && !ancestry.isAncestor(before, version))
@@ -245,22 +286,28 @@ export class LostWrites {
       this.reviewSuspects(version, key, slots);
       meterAssertions.active?.stored(this, history, version, before);
     }
-    return newborn;
+    return newVersions;
   }
 
-  /** Notes that a fallback replica stored the version `id` as a hint. Returns true if no replica held it before. */
+  /**
+   * Records that a fallback replica has stored the version `id` as a hint. Returns true if no
+   * replica held that version before.
+   */
   recordHint(slot: Slot, id: VersionId, { replicas }: LiveRunState): boolean {
     const { state, protocol } = replicas[slot]!;
     const { ancestry } = this.holdings;
     if (!state || (ancestry.hasAppeared(id) && !this.retried.get(id))) return false;
-    const born = protocol.hintsFor(state).findLast((each) => each.version.value.id === id)?.version;
-    const version = born ? this.attemptOf(born) : id;
+    const hinted = protocol.hintsFor(state).findLast((hint) => hint.version.value.id === id)?.version;
+    const version = hinted ? this.attemptOf(hinted) : id;
     if (!ancestry.recordAppearance(version)) return false;
-    this.recordNewVersion(born, version);
+    this.recordNewVersion(hinted, version);
     return version === id;
   }
 
-  /** Judges the suspects that are due. Call it after any event that could change a verdict. */
+  /**
+   * Checks the suspects that are marked for a check, and records those that are lost. Call it after
+   * any event that could change whether a write is lost.
+   */
   confirmLosses(
     now: Micros,
     watched: LiveRunState,
@@ -290,7 +337,10 @@ export class LostWrites {
     this.losses.add(loss);
   }
 
-  /** The version under which the ancestry knows a stored value. A retry that read something else gets a new one. */
+  /**
+   * Returns the id under which the ancestry graph knows a stored value. A retry that read a
+   * different version than the earlier attempts gets a new id.
+   */
   private attemptOf({
     value,
     seen,
@@ -301,20 +351,23 @@ export class LostWrites {
     if (!seen || merged || !this.retried.get(id) || ancestry.baseOf(id) === undefined)
       return attempts.find(value);
     const base = attempts.find(seen);
-    return attempts.of(id).find((one) => ancestry.baseOf(one) === base) ?? attempts.add(id);
+    return attempts.of(id).find((attempt) => ancestry.baseOf(attempt) === base) ?? attempts.add(id);
   }
 
-  private recordNewVersion(born: HeldVersion | undefined, version: VersionId): void {
+  private recordNewVersion(stored: HeldVersion | undefined, version: VersionId): void {
     const { ancestry, attempts } = this.holdings;
-    if (!born || !attempts.of(born.value.id).includes(version)) return;
-    this.stamps.set(version, born.stamp);
-    if (!born.seen) return;
-    attempts.recordValue(version, born.value);
-    ancestry.setBase(version, attempts.find(born.seen));
-    this.losses.onWritten(born.value.id);
+    if (!stored || !attempts.of(stored.value.id).includes(version)) return;
+    this.stamps.set(version, stored.stamp);
+    if (!stored.seen) return;
+    attempts.recordValue(version, stored.value);
+    ancestry.setBase(version, attempts.find(stored.seen));
+    this.losses.onWritten(stored.value.id);
   }
 
-  /** A replica has ceased to hold `version`. Suspects it and its ancestors, unless another replica includes them. */
+  /**
+   * Adds `version` and its ancestors to the suspects, unless a replica still includes them. Call it
+   * when a replica no longer holds `version`.
+   */
   private suspectWithAncestors(version: VersionId, history: History): void {
     const { holdings, suspects } = this;
     const seen = new Set<VersionId>();
@@ -325,7 +378,8 @@ export class LostWrites {
       const write = history.operation(id);
       const isLost = this.losses.has(id);
       if (this.restored.get(id)) wasRestored = true;
-      // The ancestors of a lost write were visited earlier, which suffices unless it was restored since.
+      // Stop at a lost write, because its ancestors were checked when it was lost. The exception is
+      // a lost write that has been restored since.
       if (seen.has(v) || !write || (isLost && !wasRestored) || holdings.includeAttempt(write, v))
         continue;
       seen.add(v);
@@ -334,19 +388,24 @@ export class LostWrites {
     }
   }
 
-  /** Retracts the losses of the writes that `version` was built on, back to the first that a replica includes anyway. */
+  /**
+   * Retracts the losses of the writes that `version` was built on. It walks back through these
+   * writes until it reaches a write that some replica already includes.
+   */
   private retractLossesBehind(version: VersionId, history: History): void {
     const { holdings, losses } = this;
     const { ancestry, attempts } = holdings;
-    // A late hint has brought the lost write itself back. It will lose to the same timestamp again, so the loss stands.
-    // Another attempt has a timestamp of its own, and may win.
+    // If a late hint has brought back the lost write itself, keep it as lost, because it will lose
+    // to the same later timestamp again. That does not apply to another attempt of a retried write,
+    // which has its own timestamp and may win.
     if (
       losses.has(version) &&
       !(this.retried.get(version) && ancestry.baseOf(version) !== undefined)
     )
       return this.restored.set(version, true);
     if (!losses.hasEverHadLoss) return;
-    // Across a switch of mode, a retry can put a cycle in the chain of versions.
+    // Remember the visited versions, because a retry across a mode switch can create a cycle in the
+    // chain of versions.
     const seen = new Set<VersionId>();
     for (let v: VersionId | undefined = version; v && !seen.has(v); v = ancestry.baseOf(v)) {
       const id = attempts.operationOf(v);
@@ -357,7 +416,11 @@ export class LostWrites {
     }
   }
 
-  /** A replica has stored `version`. That clears its ancestors, and may leave other suspects behind on every replica. */
+  /**
+   * Updates the suspects after a replica has stored `version`. The ancestors of `version` are no
+   * longer suspects. Any suspect that is now older than the version on every replica is marked for
+   * another check.
+   */
   private reviewSuspects(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.of(key);
     if (!suspects) return;
@@ -372,18 +435,21 @@ export class LostWrites {
       if (this.stamps.beats(oldest, suspect)) this.suspects.recheck(suspect);
   }
 
-  /** The versions that live replicas include, and that the one with the latest timestamp lacks. */
+  /**
+   * Returns the writes that some live replica includes, but that are missing from the version with
+   * the latest timestamp.
+   */
   private missingFromNewest(service: string, key: Key): readonly VersionId[] {
     const { holdings } = this;
     const held = holdings.heldVersions(holdings.slotsOf({ service }), key);
-    if (held.every((one) => one === held[0]) || this.world.merges?.(service, key)) return NONE;
+    if (held.every((version) => version === held[0]) || this.world.merges?.(service, key)) return NONE;
     const newest = this.stamps.newestOf(held);
     const { ancestry, attempts } = holdings;
     const missing = new Set(
-      ancestry.missingFrom(newest, held).map((one) => attempts.operationOf(one)),
+      ancestry.missingFrom(newest, held).map((version) => attempts.operationOf(version)),
     );
     const isKept = (all: readonly VersionId[]) =>
-      all.length > 1 && all.some((one) => ancestry.isAncestor(one, newest));
+      all.length > 1 && all.some((attempt) => ancestry.isAncestor(attempt, newest));
     return [...missing].filter((id) => !isKept(attempts.of(id)));
   }
 }

@@ -1,6 +1,11 @@
 /**
- * What a mode switch adds to the count of lost writes. A log orders its writes without naming what each replaced, so
- * their ancestry is read from the logs: all at once at the switch, and step by step after a switch back to a log.
+ * Keeps the count of lost writes correct when a service switches between a replicated log (Raft)
+ * and versioned values (Dynamo).
+ *
+ * The count needs to know which version each write was built on. A log orders its writes, but does
+ * not record which version each write replaced, so this module derives that ancestry from the order
+ * of the log. It reads the whole logs at a switch away from a log, and proceeds step by step after
+ * a switch to a log.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
@@ -18,7 +23,7 @@ type Service = World['services'][number];
 /** The operations in each replica's log, in order. */
 type Logs = readonly (readonly OperationId[])[];
 
-/** A replica's change of one key from the version `before` to `version`. */
+/** A change of one key on one replica, from the version `before` to `version`. */
 interface Change {
   readonly replica: ReplicaView;
   readonly key: Key;
@@ -26,18 +31,24 @@ interface Change {
   readonly version: VersionId;
   /** True if no replica held `version` earlier. */
   readonly isNew: boolean;
-  /** True in the replica's first step after it gave up its log. */
+  /** True in the replica's first step after it switched away from its log. */
   readonly leftLog: boolean;
 }
 
 export class ModeSwitches {
-  /** Confirmed writes that were already missing from every replica's log at a switch. */
+  /**
+   * The confirmed writes that were already missing from every replica's log at the time of a
+   * switch.
+   */
   rolledBackEarlier: readonly LostWrite[] = [];
   private latest: ReadonlyMap<string, { readonly at: Micros; readonly agreesBy: AgreesBy }> =
     new Map();
-  /** Passed from `before` to `after`, when the replicas have given up their logs. */
+  /**
+   * The replicas' logs. `before` saves them for `after`, which runs when the replicas have already
+   * discarded their logs.
+   */
   private logs: Logs = [];
-  /** By replica: true if it had a log at its last step. */
+  /** For each replica, true if it used a log at its last step. */
   private hadLog: boolean[] = [];
 
   clone(): ModeSwitches {
@@ -52,25 +63,36 @@ export class ModeSwitches {
     return this.latest.size > 0;
   }
 
-  /** When the service last switched its mode, or 0. */
+  /** Returns the time at which the service last switched its mode, or 0 if it never has. */
   timeOf(service: string): Micros {
     return this.latest.get(service)?.at ?? 0;
   }
 
-  /** True if the write's service switched to a log before the write, and still has it. */
+  /**
+   * Returns true if the write's service switched to a log before the write began, and still uses
+   * that log.
+   */
   wentThroughLog({ service, invokedAt }: OperationRecord): boolean {
     const last = this.latest.get(service);
     return last?.agreesBy === 'log' && invokedAt >= last.at;
   }
 
-  /** Call while the replicas still have their logs. */
+  /**
+   * Saves the replicas' logs, and records the writes that are already missing from all of them.
+   * Call it before a switch, while the replicas still have their logs.
+   */
   before(service: Service, watched: LiveRunState): void {
     const gone = rolledBack(service, watched, this.timeOf(service.name), (all) => all);
     this.rolledBackEarlier = [...this.rolledBackEarlier, ...gone];
     this.logs = logsOf(replicasOf(service, watched));
   }
 
-  /** Call once the replicas have converted their state. `lastWrites` has each log's last write of each key. */
+  /**
+   * Adds the writes in the saved logs to the ancestry, and starts tracking the service if it was
+   * not tracked yet. Call it after the replicas have converted their state. In the result,
+   * `lastWrites` has the last write of each key in each log, and `wasFollowed` is true if the
+   * service was already tracked.
+   */
   after(
     at: Micros,
     { name, slots, agreesBy }: Service,
@@ -92,14 +114,20 @@ export class ModeSwitches {
     return { lastWrites, wasFollowed: false };
   }
 
-  /** Call at each step of a replica. True for its first since it gave up its log. */
+  /**
+   * Returns true if this is the replica's first step since it switched away from its log. It must
+   * be called at every step of the replica.
+   */
   hasLeftLog({ slot, protocol }: ReplicaView): boolean {
     const hadLog = this.hadLog[slot] === true;
     this.hadLog[slot] = protocol.agreesBy === 'log';
     return hadLog && !this.hadLog[slot];
   }
 
-  /** Adds the parents of a stored version that only its replica knows. */
+  /**
+   * Adds to the ancestry those parents of a newly stored version that can only be found in its
+   * replica's state.
+   */
   learnParents(
     change: Change,
     service: string,
@@ -107,39 +135,52 @@ export class ModeSwitches {
     history: History,
   ): void {
     const { replica, key, before, version } = change;
-    // In a log, a write is built on the previous one, even if it did not read it.
+    // In a log, a write is built on the previous write of its key, even if it did not read that
+    // write.
     if (change.isNew && replica.protocol.agreesBy === 'log' && before !== undefined) {
       const held = attempts.operationOf(before);
       const base = baseInLog(replica, key, held, this.timeOf(service), history);
-      // The merge's winner is known only by its operation. Of its attempts, the latest usually has the last timestamp.
+      // If the base is the winner of the merge at the switch, only its operation is known, and not
+      // which attempt won. Assume the latest attempt, which usually has the latest timestamp.
       ancestry.addParent(version, base === held ? before : attempts.of(base).at(-1)!);
     }
-    // The history lacks what an unanswered write had read.
+    // Take the version that the write read from the replica, because the history does not have it
+    // if the write got no answer.
     const read = versionsOn(replica)(key)?.seen;
     if (!read) return;
     const seen = attempts.find(read);
     ancestry.addParent(version, seen);
-    // A replica applies the rest of its log as it gives it up, so `seen` may never have been held.
+    // A replica applies all its remaining log entries at once when it switches away from its log,
+    // so `seen` may never have been recorded. In that case, link it to the version that the replica
+    // held before.
     if (change.leftLog && before !== undefined && !ancestry.hasAppeared(seen))
       ancestry.addParent(seen, before);
   }
 }
 
-/** A retried operation takes effect only where it first occurs. */
+/**
+ * Returns the operations in a replica's log, in order. A retried operation is listed only at its
+ * first position, because only there does it take effect.
+ */
 const operationsOf = (replica: ReplicaView): OperationId[] => [
   ...new Set(replica.protocol.branches?.operations(replica, 0)),
 ];
 
 /**
- * A retry can put one operation at different places in two logs, and then the first log counts. Crashed replicas come
- * last, since a disk still has the entries that a later leader overwrote.
+ * Returns the replicas' logs in order of precedence: a retry can put one operation at different
+ * positions in two logs, and then the earlier log in this list decides. Longer logs come first. The
+ * logs of crashed replicas come last, because their disks may still have entries that a later
+ * leader overwrote.
  */
 const logsOf = (replicas: readonly ReplicaView[]): Logs =>
   [replicas.filter(({ up }) => up), replicas.filter(({ up }) => !up)].flatMap((group) =>
     group.map(operationsOf).toSorted((a, b) => b.length - a.length),
   );
 
-/** Makes each write descend from the previous write of its key in the log. `writes` has the parents first. */
+/**
+ * Makes each write in the logs descend from the version that it read, or else from the previous
+ * write of its key in the log. In the returned `writes`, parents come before their children.
+ */
 function learnLogs({ ancestry, attempts }: Holdings, history: History, logs: Logs) {
   const writes = new Set<VersionId>();
   const lastWrites = new Set<VersionId>();
@@ -162,7 +203,11 @@ function learnLogs({ ancestry, attempts }: Holdings, history: History, logs: Log
   return { writes, lastWrites };
 }
 
-/** Skips a paused replica: it has yet to convert its timestamps, so they are not comparable with the others'. */
+/**
+ * Records the timestamps of the versions that the replicas hold. It skips a replica that was paused
+ * during the switch, because that replica has not converted its timestamps yet, so they are not
+ * comparable with the others.
+ */
 function learnStamps(stamps: Stamps, replicas: readonly ReplicaView[]): void {
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
@@ -171,8 +216,9 @@ function learnStamps(stamps: Stamps, replicas: readonly ReplicaView[]): void {
 }
 
 /**
- * The version that a Raft replica's next one builds on. That is the one it held, unless that dates from before the
- * switch to Raft: then it is the winner of the merge.
+ * Returns the version on which a Raft replica's next version of `key` is built. That is normally
+ * `held`, the version that the replica held. If `held` dates from before the switch to Raft, it is
+ * instead the version that won when the replicas' data was merged at the switch.
  */
 function baseInLog(
   { protocol, state }: ReplicaView,
@@ -185,7 +231,7 @@ function baseInLog(
   return protocol.inherited?.(state!, key) ?? held;
 }
 
-/** The last acknowledged write of each key on a crashed Raft replica's disk. */
+/** Returns the last acknowledged write of each key on a crashed Raft replica's disk. */
 function versionsOnDisk(replica: ReplicaView, history: History): Map<Key, VersionId> {
   const versions = new Map<Key, VersionId>();
   for (const id of operationsOf(replica)) {

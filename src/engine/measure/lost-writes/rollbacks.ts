@@ -1,6 +1,7 @@
 /**
- * Finds acknowledged writes that are lost because the log forked and they are not on the winning branch. Nothing is
- * cached, since the winner can change.
+ * Finds the acknowledged writes that are lost because a replicated log has forked, and they are not
+ * on the winning branch. The list is computed anew each time, because the winning branch can
+ * change.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
@@ -13,7 +14,10 @@ import type { LiveRunState, World } from '../world.ts';
 
 type Service = World['services'][number];
 
-/** Caches each `LostWrite`, so that the worker can tell by identity which ones it has sent to the main thread. */
+/**
+ * Caches each `LostWrite`, so that the worker can compare objects by identity to see which it has
+ * already sent to the main thread.
+ */
 const described = new WeakMap<OperationRecord, LostWrite>();
 
 function describe(write: OperationRecord): LostWrite {
@@ -25,14 +29,17 @@ function describe(write: OperationRecord): LostWrite {
   return lost;
 }
 
-/** Leaves out a replica that has missed a mode switch: its log is from before the switch, and lacks every later write. */
+/**
+ * Returns a service's replicas, except those that have missed a mode switch. The log of such a
+ * replica is from before the switch, and lacks every later write.
+ */
 export const replicasOf = ({ slots }: Service, { replicas }: LiveRunState): ReplicaView[] =>
   slots.map((slot) => replicas[slot]!).filter(({ outdated }) => !outdated);
 
 export const hasForked = (service: Service, watched: LiveRunState): boolean =>
   replicasOf(service, watched).some((replica) => branchOf(replica) > 0);
 
-/** The client operations in the logs of the live replicas whose branch is losing. */
+/** Returns the client operations in the logs of the live replicas that are on a losing branch. */
 export function onLosingBranch(service: Service, watched: LiveRunState): OperationId[] {
   const all = replicasOf(service, watched);
   const surviving = onSurvivingBranch(all);
@@ -43,23 +50,25 @@ export function onLosingBranch(service: Service, watched: LiveRunState): Operati
 }
 
 /**
- * Returns the writes to `service` since time `since` that were rolled back after its log forked. A write is rolled back
- * if no replica selected by `counted` has it on a branch that accepted it. A write made by another service is reported
- * as its client operation.
+ * Returns the writes to `service` since the time `since` that were rolled back after its log
+ * forked. `selectReplicas` chooses the replicas whose logs count, by default those on the winning
+ * branch. A write is rolled back unless one of these replicas has it in its log and its branch did
+ * not reject it. If a call from another service was rolled back, the client operation that caused
+ * the call is reported.
  */
 export function rolledBack(
   service: Service,
   watched: LiveRunState,
   since: Micros,
-  counted = onSurvivingBranch<ReplicaView>,
+  selectReplicas = onSurvivingBranch<ReplicaView>,
 ): LostWrite[] {
   if (!hasForked(service, watched)) return [];
   const { history, calls } = watched;
   const surviving = new Set<number>();
-  const replicas = counted(replicasOf(service, watched));
+  const replicas = selectReplicas(replicasOf(service, watched));
   for (const branch of new Set(replicas.map(branchOf))) {
     const on = replicas.filter((replica) => branchOf(replica) === branch);
-    const rejected = new Set(on.flatMap((one) => one.protocol.branches?.rejected?.(one) ?? []));
+    const rejected = new Set(on.flatMap((replica) => replica.protocol.branches?.rejected?.(replica) ?? []));
     for (const replica of on)
       for (const id of replica.protocol.branches?.operations(replica, 0) ?? [])
         if (!rejected.has(id)) surviving.add(id);

@@ -1,6 +1,7 @@
 /**
- * The confirmed writes that no live replica includes, and that are not known to be lost. A partition can leave
- * hundreds, so each is judged again only after something that bears on it.
+ * Tracks the writes that may be lost: confirmed writes that no live replica includes, but that are
+ * not yet known to be lost. A partition can leave hundreds of these "suspects". So a suspect is
+ * checked again only when it is marked as due, after an event that could affect it.
  */
 import type { Key, VersionId } from '../../model.ts';
 
