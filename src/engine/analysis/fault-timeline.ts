@@ -88,7 +88,10 @@ function targetsOf(intervention: Intervention): readonly string[] {
 }
 
 /** Returns the fault that an intervention starts or ends, or null if it does neither. */
-function faultChangeOf({ hosts, fibres }: Scenario, intervention: Intervention): FaultChange | null {
+function faultChangeOf(
+  { hosts, fibres }: Scenario,
+  intervention: Intervention,
+): FaultChange | null {
   if (intervention.kind === 'skew') {
     const usual = hosts.find(({ id }) => id === intervention.host)?.clockOffset ?? 0;
     return ['skew', [intervention.host], intervention.offset !== usual];
@@ -316,7 +319,9 @@ export class FaultTimeline {
 function windowOf(periods: readonly FaultPeriod[], now: Micros): OutcomeWindow | null {
   if (periods.length === 0) return null;
   const { until } = periods.at(-1)!;
-  const faults = [...new Set(withoutBriefPeriods(periods, now).flatMap(({ faultKinds }) => faultKinds))];
+  const faults = [
+    ...new Set(withoutBriefPeriods(periods, now).flatMap(({ faultKinds }) => faultKinds)),
+  ];
   return { kind: 'fault', since: periods[0]!.since, until: until <= now ? until : null, faults };
 }
 

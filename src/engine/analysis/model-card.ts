@@ -83,7 +83,9 @@ export function delayRangeOf(latency: LatencySpec): DelayRange {
       return { least: latency.scale, most: null };
     case 'mixture':
     default:
-      return enclosingRange(latency.parts.map(({ of }) => delayRangeOf(of))) ?? { least: 0, most: null };
+      return (
+        enclosingRange(latency.parts.map(({ of }) => delayRangeOf(of))) ?? { least: 0, most: null }
+      );
   }
 }
 

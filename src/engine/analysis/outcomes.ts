@@ -127,7 +127,11 @@ export class OutcomeCounter {
   ): boolean {
     const before: JudgeSource = this.judge.source;
     const same = run === this.run ? Infinity : sameUntil(this.run.interventions, run.interventions);
-    if (keySubset !== this.keySubset || Math.min(now, same) < before.now || events < this.eventsCounted)
+    if (
+      keySubset !== this.keySubset ||
+      Math.min(now, same) < before.now ||
+      events < this.eventsCounted
+    )
       return false;
     // The counts are invalid if a write that was counted as lost is no longer lost. That happens if
     // its branch of the log wins after all, or if an update that had read the write is stored
@@ -247,7 +251,10 @@ export const judgedRequestOf = (
  * Returns the request that each client completed last, with its outcome. The result is indexed by
  * client.
  */
-export function lastRequestsOf(simulation: Simulation, keySubset?: KeySubset): (LastRequest | null)[] {
+export function lastRequestsOf(
+  simulation: Simulation,
+  keySubset?: KeySubset,
+): (LastRequest | null)[] {
   const { lastRequests, judge, includesRequest } = counterAt(simulation, keySubset);
   return lastRequests.read(judge, includesRequest);
 }

@@ -31,7 +31,9 @@ export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mo
   });
   // Timers take longest on the host with the slowest clock.
   const slowest = Math.min(0, ...scenario.hosts.map(({ clockDrift = 0 }) => clockDrift));
-  const disks = scenario.hosts.map(({ disk }) => (disk ? sampleDelay(disk, SLOW_SYNC_QUANTILE) : 0));
+  const disks = scenario.hosts.map(({ disk }) =>
+    disk ? sampleDelay(disk, SLOW_SYNC_QUANTILE) : 0,
+  );
   const waits = (Math.max(...rounds) * SECOND) / (SECOND + slowest);
   return scenario.detectionDelay + SYNCS_TO_SETTLE * Math.max(0, ...disks) + waits;
 }

@@ -60,7 +60,10 @@ function unitsWithin(part: Transactions, sources: Sources, init: unknown): reado
   const members = new Set<unknown>([...part, null]);
   const isKnown = (step: MicroOperation) => step.f === 'w' || members.has(sources.get(step));
   const units = unitsOf(
-    part.map((transaction) => ({ ...transaction, microOperations: transaction.microOperations.filter(isKnown) })),
+    part.map((transaction) => ({
+      ...transaction,
+      microOperations: transaction.microOperations.filter(isKnown),
+    })),
     init,
   );
   return typeof units === 'string' ? [] : units;

@@ -6,18 +6,18 @@ import type { OperationRecord } from '../history/history.ts';
 import type { RecordedOperation } from '../history/recorded.ts';
 import { INITIAL } from '../model.ts';
 import type { OperationId } from '../model.ts';
-import type { JudgedEdge as Because } from './judgement.ts';
+import type { JudgedEdge } from './judgement.ts';
 import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 /** A cycle of ordering constraints through two operations, A and B. */
 export interface OrderCycle {
   /** The reason why operation A must come after operation B, as a single edge from B to A. */
-  readonly after: readonly Because[];
+  readonly after: readonly JudgedEdge[];
   /**
    * The reason why operation A must also come before operation B, as a path of edges from A to B.
    */
-  readonly before: readonly Because[];
+  readonly before: readonly JudgedEdge[];
 }
 
 export interface Explained {
@@ -82,7 +82,7 @@ export function explainAmong(
 
 /** Rewrites a cycle's operation indices for a new list, in which `order[i]` is item i's old index. */
 export function reindexCycle(order: readonly number[], { after, before }: OrderCycle): OrderCycle {
-  const placed = ({ from, to, why, reader, replaced }: Because): Because => ({
+  const placed = ({ from, to, why, reader, replaced }: JudgedEdge): JudgedEdge => ({
     from: order.indexOf(from),
     to: order.indexOf(to),
     why,
@@ -123,16 +123,18 @@ function asRecorded(
  * Finds a cycle in the ordering constraints `edges`, or returns null. Prefers a cycle through the operation `wanted`.
  * Any other cycle is rotated to start at a stale read, if it has one.
  */
-export function contradictionOf(edges: readonly Because[], wanted: number): OrderCycle | null {
+export function contradictionOf(edges: readonly JudgedEdge[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);
   if (own) return own;
   const found = firstOf(new Set(edges.map(({ from }) => from)), (start) => cycleFrom(edges, start));
   if (!found) return null;
   const cycle = [...found.before, ...found.after];
-  const isStaleRead = ({ why, reader }: Because): boolean => why === 'overwrite' && reader === undefined;
+  const isStaleRead = ({ why, reader }: JudgedEdge): boolean =>
+    why === 'overwrite' && reader === undefined;
   const rotations = cycle.map((_, at) => [...cycle.slice(at), ...cycle.slice(0, at)]);
   const fromStaleRead = rotations.filter((path) => isStaleRead(path[0]!));
-  const path = fromStaleRead.find((rotation) => !isStaleRead(rotation.at(-1)!)) ?? fromStaleRead[0] ?? cycle;
+  const path =
+    fromStaleRead.find((rotation) => !isStaleRead(rotation.at(-1)!)) ?? fromStaleRead[0] ?? cycle;
   return { after: path.slice(-1), before: path.slice(0, -1) };
 }
 
@@ -148,8 +150,8 @@ function firstOf<T, Found>(items: Iterable<T>, find: (item: T) => Found | null):
  * Returns the shortest cycle through `start`, found by breadth-first search, or null if there is
  * none.
  */
-function cycleFrom(edges: readonly Because[], start: number): OrderCycle | null {
-  let paths: readonly (readonly Because[])[] = [[]];
+function cycleFrom(edges: readonly JudgedEdge[], start: number): OrderCycle | null {
+  let paths: readonly (readonly JudgedEdge[])[] = [[]];
   const seen = new Set<number>();
   while (paths.length > 0) {
     const longer = paths.flatMap((path) => {

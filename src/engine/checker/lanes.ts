@@ -271,7 +271,10 @@ function outageAfter(cut: number, writes: readonly Request[]): number {
   const later = writes.filter(({ from }) => from >= cut);
   if (later[0]?.isAnswered) return 0;
   return (
-    later.reduce((least, write) => (write.isAnswered ? Math.min(least, write.to) : least), Infinity) - cut
+    later.reduce(
+      (least, write) => (write.isAnswered ? Math.min(least, write.to) : least),
+      Infinity,
+    ) - cut
   );
 }
 
@@ -337,7 +340,9 @@ function cellsOf(requests: readonly Request[], cellAt: (time: number) => number)
   let until = reach;
   return begunIn.map((begun, cell) => {
     if (begun.length === 0) return cell < until ? state : 'idle';
-    const worst = LANE_STATES.findLast((candidate) => begun.some((request) => request.state === candidate))!;
+    const worst = LANE_STATES.findLast((candidate) =>
+      begun.some((request) => request.state === candidate),
+    )!;
     const silent = begun.filter(({ isAnswered }) => !isAnswered).length;
     state = worst === 'answered' && 2 * silent > begun.length ? 'silent' : worst;
     until = begun.reduce((last, { to }) => Math.max(last, cellAt(to)), cell + 1 + reach);

@@ -96,7 +96,8 @@ export function judgePromised(
 ): PromisedJudgement {
   const found = judgeIsolation(history, options);
   const verdicts = models.map((model) => verdictUnder(model, history, found));
-  const verdict = (['violated', 'unknown'] as const).find((candidate) => verdicts.includes(candidate)) ?? 'ok';
+  const verdict =
+    (['violated', 'unknown'] as const).find((candidate) => verdicts.includes(candidate)) ?? 'ok';
   const requestedModels = models.filter((_, at) => verdicts[at] === verdict);
   const isStrict = requestedModels.some(
     (model) => definitionOf(model)[0] === 'strict-serializable',

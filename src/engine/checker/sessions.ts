@@ -74,7 +74,9 @@ export class SessionChecker {
     if (event.f !== 'read' && seen !== undefined) this.lineage.setParent(record.id, seen);
     // A compare-and-set is not a read: its `seen` is only the version that it expected.
     const broken =
-      seen === undefined || op.f === 'cas' ? NO_VIOLATIONS : this.checkRead(event, client, key, seen);
+      seen === undefined || op.f === 'cas'
+        ? NO_VIOLATIONS
+        : this.checkRead(event, client, key, seen);
     if (event.f !== 'read') this.recordWrite(client, key, record.id);
     return broken;
   }

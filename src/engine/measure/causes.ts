@@ -36,6 +36,8 @@ interface RequestOrigin {
   readonly storesKey: boolean;
 }
 
+type Status = CarrierMessage['status'];
+
 interface Outage {
   readonly from: Micros;
   /** Infinity while the outage lasts. */
@@ -43,13 +45,13 @@ interface Outage {
 }
 
 /** How long after a fault ends a failure detector may still consider a replica unreachable. */
-const SUSPICION_DURATION: Micros = 1_000_000;
+const SUSPICION_TIME: Micros = 1_000_000;
 
 /**
  * Each kind of cause, followed by the statuses of a dropped message that imply it. Earlier rows
  * take precedence.
  */
-const CAUSES_BY_STATUS: readonly (readonly [ViolationCause['kind'], ...CarrierMessage['status'][]])[] = [
+const CAUSES_BY_STATUS: readonly (readonly [ViolationCause['kind'], ...Status[]])[] = [
   ['crash', 'down'],
   ['cut', 'cut', 'block'],
   ['loss', 'loss'],
@@ -250,7 +252,7 @@ export class ViolationCauseTracker {
     const towards = propagation
       .carriersOf(write.id)
       .filter(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
-    const ended = (...statuses: CarrierMessage['status'][]): CarrierMessage | undefined =>
+    const ended = (...statuses: Status[]): CarrierMessage | undefined =>
       towards.find(({ status, at }) => statuses.includes(status) && at <= answeredAt);
     for (const [kind, ...statuses] of CAUSES_BY_STATUS) {
       const carrier = ended(...statuses);
@@ -393,8 +395,8 @@ export class ViolationCauseTracker {
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.storesKey ? [origin.slot] : []), ...carriers];
     // Look for faults in two time windows: around the time of the write, and while the read was running.
-    const readWindow = [reader.invokedAt - SUSPICION_DURATION, answeredAt] as const;
-    const moments = [[origin.at - SUSPICION_DURATION, origin.at + SUSPICION_DURATION] as const, readWindow];
+    const readWindow = [reader.invokedAt - SUSPICION_TIME, answeredAt] as const;
+    const moments = [[origin.at - SUSPICION_TIME, origin.at + SUSPICION_TIME] as const, readWindow];
     const others = [...new Set([origin.slot, ...carriers])].filter((other) => other !== slot);
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);

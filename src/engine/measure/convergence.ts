@@ -175,7 +175,11 @@ export class Convergence {
     const { slot, protocol, state } = replica;
     const before = this.missingByReplica.get(slot);
     if (before === undefined) return;
-    if (!isFirstAfterBoot && protocol.agreesBy === 'versions' && protocol.changed?.(state!).length === 0)
+    if (
+      !isFirstAfterBoot &&
+      protocol.agreesBy === 'versions' &&
+      protocol.changed?.(state!).length === 0
+    )
       return;
     const lacks = this.missingCount(replica);
     if (lacks < before) this.lastActivityAt = now;

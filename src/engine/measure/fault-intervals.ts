@@ -61,5 +61,10 @@ function isOpen(
   from: number,
   to: number,
 ): boolean {
-  return interval.kind === what && interval.from === from && interval.to === to && interval.until === Infinity;
+  return (
+    interval.kind === what &&
+    interval.from === from &&
+    interval.to === to &&
+    interval.until === Infinity
+  );
 }

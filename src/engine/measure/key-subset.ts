@@ -72,7 +72,9 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
       failed: ended('failed'),
       unknown: ended('unknown') + ended(null),
     },
-    byPlace: all.byPlace.map((_, place) => countOf(closed.filter((record) => record.place === place))),
+    byPlace: all.byPlace.map((_, place) =>
+      countOf(closed.filter((record) => record.place === place)),
+    ),
     ...subsetSeries(measurer.world, all.periods, closed),
     formal: {
       total: countOf(own.filter(has('total'))),

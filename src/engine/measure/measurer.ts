@@ -1,4 +1,12 @@
-/** Collects a run's metrics from the kernel and the history. Unlike the checkers, it may read replica state. */
+/**
+ * Collects the metrics of a run. The `Measurer` observes the simulation kernel (messages, steps and
+ * faults) and the history of operations. It passes each event on to the individual meters and
+ * online checkers, and `measures` gathers their results. Unlike the checkers, the meters may read
+ * the state of the replicas.
+ *
+ * The measurer is cloned together with its simulation, so every stateful part must be copied in
+ * `clone`. Replicas are identified by their "slot", an index over the replicas of all services.
+ */
 import { LinearizabilityChecker, verdictSinceSwitch } from '../checker/linearizability.ts';
 import { SessionChecker } from '../checker/sessions.ts';
 import type { Staleness } from '../checker/staleness.ts';
@@ -46,7 +54,10 @@ import type { LiveRunState, World } from './world.ts';
 
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
-/** The cause assigned to every violation in a Raft-only run, since only a bug can make Raft inconsistent. */
+/**
+ * The cause that is assigned to every violation in a run that uses only Raft, because only a bug
+ * can make Raft inconsistent.
+ */
 const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
@@ -57,7 +68,7 @@ export class Measurer implements Observer {
   private sessions: SessionRounds;
   private trafficMeter = new TrafficMeter();
   private availability = new AvailabilityMeter();
-  /** Tracks stale reads and lost writes. Null if no service can have any. */
+  /** The tracker of stale reads and lost writes. It is null if no service can have any. */
   private readonly missedWrites: MissedWrites | null;
   /**
    * Equals `missedWrites` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is
@@ -74,7 +85,10 @@ export class Measurer implements Observer {
   private freshness = new FreshnessMeter();
   private reachability: ReplicaReachability;
   private epoch: Measures['epoch'] = { since: 0, switched: false, verdict: 'ok', violations: 0 };
-  /** By service name: a checker for the operations begun since the service's last protocol switch. */
+  /**
+   * For each service that has switched its protocol, a checker for the operations that began after
+   * its last switch.
+   */
   private checkersSinceSwitch = new Map<string, LinearizabilityChecker>();
 
   constructor(
@@ -93,7 +107,10 @@ export class Measurer implements Observer {
     this.series = new SeriesMeter(world);
   }
 
-  /** Connects the run's replicas and history. Call at the start and on every clone. */
+  /**
+   * Connects the measurer to the run's replicas and history. Call it at the start of a run, and on
+   * every clone.
+   */
   attach(watched: LiveRunState): void {
     this.runState = watched;
     watched.history.listen((event, record) => this.onEvent(event, record));
@@ -130,14 +147,18 @@ export class Measurer implements Observer {
   }
 
   /**
-   * True if a read returned a value that is older than a confirmed write. Overlapping quorums rule that out. They do not
-   * rule out a read that lacks one of two racing payments, which is stale too.
+   * Returns true if a read returned a value that is older than a confirmed write. This is the kind
+   * of stale read that overlapping quorums prevent. They do not prevent the other kind, a read that
+   * lacks one of two concurrent payments.
    */
   missedNewerWrite(read: OperationId): boolean {
     return this.staleReads.missedNewer.get(read) === true;
   }
 
-  /** The confirmed updates that an answer lacked when it ended, if any. */
+  /**
+   * Returns the confirmed updates that were missing from an operation's answer when it completed,
+   * if there were any.
+   */
   lackedBy(answer: OperationId): LackedWrites | undefined {
     return this.staleReads.lacked.get(answer);
   }
@@ -146,7 +167,10 @@ export class Measurer implements Observer {
     return this.staleReads.newestMissed(read, this.attached());
   }
 
-  /** Unlike `foundLostWrites`, includes rolled-back writes and leaves out writes that have returned. */
+  /**
+   * The writes that are lost now. Unlike `foundLostWrites`, this includes rolled-back writes, and
+   * leaves out writes that were lost but have since been restored.
+   */
   get lostWrites(): readonly LostWrite[] {
     return this.missedWrites?.allLost(this.attached()) ?? NONE_LOST.items;
   }
@@ -158,12 +182,15 @@ export class Measurer implements Observer {
     return this.sessions.flush().status(client);
   }
 
-  /** The time of the next sample. A sample includes the events at its own instant. */
+  /**
+   * The time at which the next sample is due. A sample includes the events that happen at exactly
+   * that time.
+   */
   get sampleAt(): Micros {
     return this.sampler.nextAt;
   }
 
-  /** Takes a sample. Call after all events up to `sampleAt` and before any later one. */
+  /** Takes a sample. Call it after all events up to `sampleAt`, and before any later event. */
   sample(messages: { readonly sent: number; readonly lost: number }): void {
     this.sampler.takeSample({
       sent: messages.sent,
@@ -181,7 +208,10 @@ export class Measurer implements Observer {
     return this.missedWrites?.losses.found ?? NONE_LOST;
   }
 
-  /** When the replicas converged after the last heal; null if they have not, or no fault was healed. */
+  /**
+   * The time at which the replicas converged after the last repair. It is null if they have not
+   * converged, or if no fault was repaired.
+   */
   get reunitedAt(): Micros | null {
     return this.convergence.hasEverHealed ? this.convergence.convergedAt : null;
   }
@@ -247,7 +277,10 @@ export class Measurer implements Observer {
     this.activeMissedWrites?.invoked(now, slot, request, this.attached(), reached);
   }
 
-  /** A request rejected for overload still reached a live replica, so it counts against CAP availability. */
+  /**
+   * Records a request that was rejected because of overload. It still reached a live replica, so it
+   * counts against CAP availability.
+   */
   overloaded(_now: Micros, slot: Slot, request: Request): void {
     this.availability.onRequest(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
   }
@@ -259,11 +292,11 @@ export class Measurer implements Observer {
       this.trackConvergence(now, slot, input.kind === 'started');
   }
 
-  private trackConvergence(now: Micros, slot: Slot, anew: boolean): void {
+  private trackConvergence(now: Micros, slot: Slot, isFirstAfterBoot: boolean): void {
     const { replicas } = this.attached();
     this.convergence.advanceTo(now, replicas);
     const before = this.convergence.convergedAt;
-    this.convergence.afterReplicaStep(now, replicas[slot]!, anew);
+    this.convergence.afterReplicaStep(now, replicas[slot]!, isFirstAfterBoot);
     this.startEpoch(before);
   }
 
@@ -313,7 +346,10 @@ export class Measurer implements Observer {
     this.startEpoch(before);
   }
 
-  /** A paused replica counts as down until it resumes, but loses no state. */
+  /**
+   * Handles the pause of a replica. A paused replica counts as down until it resumes, but loses no
+   * state.
+   */
   paused(now: Micros, slot: Slot): void {
     this.reachability.clearCache();
     this.missedWrites?.paused(now, slot, this.attached());
@@ -334,7 +370,10 @@ export class Measurer implements Observer {
     this.missedWrites?.switching(service, this.attached());
   }
 
-  /** Called on a mode switch. Starts a new checking period (`epoch`), so that each mode is judged separately. */
+  /**
+   * Handles a mode switch. It starts a new checking period (`epoch`), so that each mode is judged
+   * separately.
+   */
   switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
     if (protocol === null) return;
@@ -377,18 +416,21 @@ export class Measurer implements Observer {
   private checkOrder(event: HistoryEvent, record: OperationRecord): boolean {
     this.sessions.push(event, record);
     const wrongValue = checkValues(event, this.world.valueRules, this.attached().history);
-    const inAll = this.checker.push(event, wrongValue);
+    const inWholeRun = this.checker.push(event, wrongValue);
     const later =
       this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;
-    const sinceSwitch = later ? later.push(event, wrongValue) : inAll;
-    // If the whole run is linearizable, so is the part since the protocol switch. Ignore `sinceSwitch` then.
+    const sinceSwitch = later ? later.push(event, wrongValue) : inWholeRun;
+    // If the whole run is linearizable, so is the part since the protocol switch, and `sinceSwitch`
+    // can be ignored.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Either linearizability checker may miss a violation that the other finds. `inAll` is the result for the whole
-    // run, and `underRule` for the part since the last protocol switch.
-    const violation = underRule ?? inAll;
+    // Either linearizability checker may miss a violation that the other checker finds.
+    // `inWholeRun` is the result for the whole run, and `underRule` is the result for the part
+    // since the last protocol switch.
+    const violation = underRule ?? inWholeRun;
     if (!violation) return false;
     const cause = this.missedWrites?.causeOf(violation, this.attached()) ?? BUG;
-    // Mutate `violation`: the checker no longer needs it, and in V8 this is faster than a spread copy.
+    // Add the cause to `violation` in place. The checker no longer needs that object, and in V8
+    // this is faster than copying it with a spread.
     const found = Object.assign(violation, { cause });
     this.violations.push(underRule ? found : { ...found, inherited: true });
     if (!underRule) return true;

@@ -1,4 +1,7 @@
-/** Types of a run's metrics. They derive from the history unless marked "from replica state". */
+/**
+ * The types of a run's metrics. The metrics are derived from the history of operations, except
+ * where a comment says that they are read from replica state.
+ */
 import type { SessionViolation, Verdict, Violation } from '../checker/verdict.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { HostPair } from '../kernel/pairs.ts';
@@ -17,9 +20,16 @@ export type CauseKind =
   | 'lost-hint'
   | 'rollback'
   | 'bug';
+/**
+ * The cause of a consistency violation, with the details that are needed to explain it. Most fields
+ * describe what happened to the "missed version", the write that an operation should have seen.
+ */
 export interface ViolationCause {
   readonly kind: CauseKind;
-  /** Index of the cut link that dropped the message, if the cause is `cut` and a message was lost. */
+  /**
+   * The index of the cut link that dropped the message. It is set if the cause is `cut` and a
+   * message was lost.
+   */
   readonly fibre?: number;
   /** The indices of the links that were cut at the time. Set if the cause is `cut` but no specific message was lost. */
   readonly cut?: readonly number[];
@@ -29,11 +39,20 @@ export interface ViolationCause {
   readonly lag?: Micros;
   /** If the cause is `cut` and it was a `block` fault: the indices of the sending and receiving hosts. */
   readonly pair?: HostPair;
-  /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
+  /**
+   * For the cause `lag`, the reason why a message that had arrived was not delivered: a fault held
+   * it back, or its host was paused.
+   */
   readonly waited?: 'held' | 'paused';
-  /** For the cause `skew` under Raft: a deposed leader served the read because its lease seemed valid. */
+  /**
+   * Set for the cause `skew` under Raft, if a deposed leader served the read because its lease
+   * still seemed valid.
+   */
   readonly lease?: true;
-  /** Id of the message that was dropped or late, if any. `sender` is the replica that sent it. */
+  /**
+   * The id of the message that was dropped or late, if there is any. `sender` is the replica that
+   * sent it.
+   */
   readonly flight?: number;
   readonly sender?: ReplicaId;
   /**
@@ -44,8 +63,9 @@ export interface ViolationCause {
   readonly reader?: OperationId;
   readonly replica?: ReplicaId;
   /**
-   * The time to show when explaining the violation: when the message carrying the missed write was dropped. If none was
-   * dropped, it is a time during the read, usually its reply.
+   * The time to show when explaining the violation. It is the time at which the message that
+   * carried the missed write was dropped. If no message was dropped, it is a time during the read,
+   * usually the time of its reply.
    */
   readonly at?: Micros;
 }
@@ -64,21 +84,36 @@ export interface LostWrite {
   readonly cause: 'concurrent-lww' | 'skew' | 'mode-switch' | 'crash' | 'rollback';
 }
 
-/** The updates that were confirmed before an answer was asked for, and that the answer lacks. */
+/**
+ * A summary of the updates that are missing from an answer, although they were confirmed before its
+ * request began.
+ */
 export interface LackedWrites {
-  /** How many of them were not on the list of lost writes when the answer ended. */
+  /**
+   * The number of missing updates that were not known to be lost when the request completed. These
+   * are called the surviving updates.
+   */
   readonly surviving: number;
-  /** The first of the surviving ones to be confirmed, or the first of all if none survives. */
+  /**
+   * The surviving update that was confirmed first. If there is no surviving update, it is the first
+   * of all missing updates.
+   */
   readonly oldest: OperationRecord;
-  /** The one to show: a surviving one if possible, then the user's own, then the latest. */
+  /**
+   * The update to show to the user. A surviving update is preferred, then an update that the user
+   * made, and then the latest update.
+   */
   readonly example: OperationRecord;
-  /** What all of them together add to the balance. It is null unless each is a payment or a deposit. */
+  /**
+   * The amount that all missing updates together would add to the balance. It is null unless each
+   * of them is a payment or a deposit.
+   */
   readonly balanceChange: number | null;
 }
 
 export interface Availability {
   readonly answered: number;
-  /** Number of operations that finished or passed their deadline. */
+  /** The number of operations that have finished or passed their deadline. */
   readonly closed: number;
 }
 
@@ -97,8 +132,9 @@ export interface Period {
 }
 
 /**
- * Per-operation flag bits. `total`, `sticky` and `majority` mean that the operation counts towards that availability
- * metric. `stale` marks a stale read, and `session` a session guarantee violation.
+ * The flag bits that are stored for each operation. `total`, `sticky` and `majority` mean that the
+ * operation counts towards that availability metric. `stale` marks a stale read, and `session`
+ * marks a violation of a session guarantee.
  */
 export const MARK = { total: 1, sticky: 2, majority: 4, stale: 8, session: 16 } as const;
 
@@ -112,12 +148,17 @@ export interface MeterSample {
   /** `behind` counts the running replicas with outdated data. `keys` counts the keys on which replicas disagree. */
   readonly behind: number;
   readonly keys: number;
-  /** Number of live replicas that lack the newest version, by service. Set only if there are several services. */
+  /**
+   * For each service, the number of live replicas that lack the newest version. It is set only if
+   * there are several services.
+   */
   readonly behindByService?: Readonly<Record<string, number>>;
 }
 
 export interface MeterSamples {
-  /** Sample interval in microseconds. Doubles whenever there are too many samples. */
+  /**
+   * The interval between samples, in microseconds. It doubles whenever there are too many samples.
+   */
   readonly every: Micros;
   readonly list: readonly MeterSample[];
 }
@@ -140,7 +181,10 @@ export interface TrafficCounts {
   readonly answered: number;
 }
 
-/** A successful read that missed `k` acknowledged writes, the oldest of them `t` µs old. */
+/**
+ * A successful read that missed `k` acknowledged writes. The oldest of them was acknowledged `t` µs
+ * before the read began.
+ */
 export interface StaleRead {
   readonly read: OperationId;
   readonly k: number;
@@ -156,7 +200,10 @@ export interface StaleSummary {
 
 /** How much the replicas differ right now. Read from replica state, not from the history. */
 export interface ReplicaDivergence {
-  /** Number of live replicas that lack the newest version of a key they are responsible for. */
+  /**
+   * The number of live replicas that lack the newest version of a key for which they are
+   * responsible.
+   */
   readonly replicas: number;
   /** The number of keys whose live replicas disagree. */
   readonly keys: number;
@@ -185,11 +232,16 @@ export interface Measures extends Partial<CrdtMeasures> {
   };
   /** Availability over the whole run, by the client's site index. */
   readonly byPlace: readonly Availability[];
-  /** The run so far, split into periods in which the same sites can reach each other. The last is the current one. */
+  /**
+   * The run so far, split into periods in which the same sites can reach each other. The last item
+   * is the current period.
+   */
   readonly periods: readonly Period[];
   /**
-   * Availability under three definitions. `total` counts requests that reached a live replica, `sticky` those whose
-   * client's own replica is live, and `majority` those that reached a live replica connected to a majority.
+   * Availability under three definitions:
+   * - `total` counts the requests that reached a live replica.
+   * - `sticky` also requires that the client's own replica was live.
+   * - `majority` also requires that the receiving replica was connected to a majority.
    */
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
   readonly verdict: Verdict;
@@ -212,14 +264,22 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly stale: StaleSummary;
   readonly latency: { readonly read: LatencySummary; readonly write: LatencySummary };
   readonly traffic: TrafficCounts;
-  /** Session guarantee violations of all clients: the count and the latest 20. */
+  /**
+   * The violations of session guarantees by all clients: their number, and the latest 20 of them.
+   */
   readonly sessions: { readonly violations: number; readonly latest: readonly SessionViolation[] };
   readonly divergence: ReplicaDivergence;
   readonly hints: readonly HintsWaiting[];
-  /** Successful reads in the last 10 simulated seconds, and how many of them were fresh. */
+  /**
+   * The number of successful reads in the last 10 simulated seconds, and how many of them were
+   * fresh.
+   */
   readonly freshness: { readonly fresh: number; readonly reads: number };
   readonly lostWrites: readonly LostWrite[];
-  /** Time spent in split brain (several primaries at once). Absent until a replica has forced a takeover. */
+  /**
+   * The time spent in split brain (several primaries at once). It is absent until a replica has
+   * forced a takeover.
+   */
   readonly splitBrains?: SplitBrains;
   readonly marks: Uint8Array;
   readonly samples: MeterSamples;
@@ -227,9 +287,13 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
   /**
-   * When the lagging replicas stopped making progress. Null if no replica lags, or if a fault separates the replicas.
+   * The time at which the lagging replicas stopped making progress. It is null if no replica lags,
+   * or if a fault separates the replicas.
    */
   readonly stuckSince: Micros | null;
-  /** Acknowledged CRDT updates that no running replica has. Set only when measuring a subset of keys. */
+  /**
+   * The number of acknowledged CRDT updates that no running replica has. It is set only when a
+   * subset of keys is measured.
+   */
   readonly lost?: number;
 }

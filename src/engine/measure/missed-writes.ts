@@ -1,6 +1,11 @@
 /**
- * Tracks missed and lost writes and their causes, for services that run Dynamo or have switched mode. Not loaded for
- * Raft-only runs, since Raft has its own invariant checks.
+ * Tracks the writes that reads have missed, the writes that were lost, and the causes of both. It
+ * receives the kernel's events from the `Measurer`, and passes them on to three parts:
+ * `Propagation` follows the messages that carry each write, `ViolationCauseTracker` explains
+ * violations, and `LostWrites` counts lost writes.
+ *
+ * This applies to services that run Dynamo or have switched their mode. It is not loaded for runs
+ * that use only Raft, because Raft has its own invariant checks.
  */
 import type { Violation } from '../checker/verdict.ts';
 import type { Growing } from '../history/chunked-list.ts';
@@ -28,6 +33,7 @@ import type { SplitBrains } from './split-brain.ts';
 import type { Stamps } from './stamps.ts';
 import type { LiveRunState, World } from './world.ts';
 
+/** An annotation that a protocol has emitted, reduced to the fields that this module reads. */
 export interface VersionNote {
   readonly kind: string;
   readonly id?: unknown;
@@ -44,7 +50,10 @@ export class MissedWrites {
   /** A message that carries written values and has been delivered to a replica, but not yet processed. */
   private unprocessedMessage: Flight | null = null;
   private switchedServices: ReadonlySet<number> = new Set();
-  /** Time spent with several primaries at once, by service. Null until a replica has forced a takeover. */
+  /**
+   * For each service, the time spent with several primaries at once. It is null until a replica has
+   * forced a takeover.
+   */
   splitBrains: SplitBrains | null = null;
 
   constructor(world: World) {
@@ -64,7 +73,10 @@ export class MissedWrites {
     return copy;
   }
 
-  /** Whether operations and messages need tracking: true if any service has replicas that can miss a write. */
+  /**
+   * True if any service has replicas that can miss a write, so that operations and messages must be
+   * tracked.
+   */
   get isConcerned(): boolean {
     return this.world.services.some((_, service) => this.mayMiss(service));
   }
@@ -97,7 +109,10 @@ export class MissedWrites {
     return this.lostWrites.stamps;
   }
 
-  /** Compares versions by server timestamp: negative if `a` is older, undefined if either is unknown. */
+  /**
+   * Compares two versions by their server timestamps. The result is negative if `a` is older, and
+   * undefined if either timestamp is unknown.
+   */
   orderOf(a: VersionId, b: VersionId): number | undefined {
     const first = this.stamps.get(a);
     const second = this.stamps.get(b);
@@ -113,8 +128,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The log has forked. Report a rollback as the cause if one undid the missed write, or if the cause would otherwise
-    // be `bug`.
+    // The log has forked. Report `rollback` as the cause if a rollback undid the missed write, or
+    // if the cause would otherwise be `bug`.
     const isExplained =
       cause.kind === 'bug' ||
       this.lostWrites.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -147,7 +162,10 @@ export class MissedWrites {
     if (this.mayMiss(flight.service)) this.propagation.recordHeldMessage(flight, why, now);
   }
 
-  /** Called when a replica receives a request. `reached`: the replicas that it can reach now. */
+  /**
+   * Handles a request that has arrived at a replica. `reached` lists the replicas that this replica
+   * can reach now.
+   */
   invoked(
     now: Micros,
     slot: Slot,
@@ -160,7 +178,8 @@ export class MissedWrites {
     if (request.op.f === 'read') return;
     const storesKey = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, storesKey });
-    // Under Raft, do not track the write yet: which version it replaces is unknown until it is in the log.
+    // Under Raft, do not track the write yet, because the version that it replaces is unknown until
+    // the write is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
     // This write replaces the version on its coordinator. If the coordinator does not store the key, a blind write
@@ -178,8 +197,8 @@ export class MissedWrites {
       }
       const changed = input.kind === 'started' || !state ? null : protocol.changed?.(state);
       if (changed?.length !== 0) {
-        const newborn = this.lostWrites.afterReplicaStep(slot, watched, changed ?? null);
-        for (let i = 0; i < newborn.length; i++) this.causes.appeared(newborn[i]!, now);
+        const newVersions = this.lostWrites.afterReplicaStep(slot, watched, changed ?? null);
+        for (let i = 0; i < newVersions.length; i++) this.causes.appeared(newVersions[i]!, now);
       }
     }
     this.unprocessedMessage = null;
@@ -198,7 +217,8 @@ export class MissedWrites {
       this.causes.leases.recordLeaseRead(slot, note.id as OperationId, watched);
     if (kind === 'local-read' || kind === 'block-read')
       this.causes.localReads.recordLocalRead(note.id as OperationId, slot, now);
-    // A handed-off hint is deleted. It may have been a write's last copy, so check for lost writes.
+    // A hint is deleted once it has been handed off. It may have been a write's last copy, so check
+    // for lost writes.
     if (kind === 'hint-handed-off')
       this.onCarrierGone(now, note.versions as readonly VersionId[], watched);
     if (kind !== 'no-hint' && kind !== 'hint-stored') return;
@@ -228,7 +248,10 @@ export class MissedWrites {
     this.lostWrites.beforeModeSwitch(service, watched);
   }
 
-  /** Called on a mode switch. Decides whether each acknowledged write was carried over, superseded or lost. */
+  /**
+   * Handles a mode switch, and decides whether each acknowledged write was carried over, superseded
+   * or lost.
+   */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedServices = new Set([...this.switchedServices, service]);
     this.causes.onProtocolSwitch(service);
@@ -237,7 +260,9 @@ export class MissedWrites {
     this.confirmLosses(now, watched);
   }
 
-  /** Called when the set of cut links changes. `labels`: the connected component of each site. */
+  /**
+   * Handles a change in the set of cut links. `labels` gives the connected component of each site.
+   */
   cutChanged(now: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
     this.causes.cutChanged(now, labels, cut);
   }

@@ -1,4 +1,9 @@
-/** Finds outages in the history. The longest is the measured recovery time (RTO); see docs/measures.md. */
+/**
+ * Finds the outages in a history. An outage begins with a request that is not answered in time, and
+ * ends when answers resume. Outages are found separately for each "stream": the reads, or the
+ * writes, from one site to one replica. The longest outage is the measured recovery time (RTO); see
+ * docs/measures.md.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -42,11 +47,14 @@ function outagesIn<R extends Timed>(requests: readonly R[], isFailed: IsFailed<R
   return outages;
 }
 
-/** The reads, or the writes, from one site to one replica. */
+/**
+ * Returns a key that identifies a request's stream: all reads, or all writes, from one site to one
+ * replica.
+ */
 export const streamOf = ({ place, service, replica, op }: Routed): string =>
   `${place} ${service} ${replica} ${op.f === 'read'}`;
 
-/** The longest outage in any stream. `requests` must be in invocation order. */
+/** Returns the longest outage in any stream. `requests` must be in order of invocation. */
 export function longestOutageAmong<R extends Timed>(
   requests: readonly R[],
   isFailed: IsFailed<R>,
@@ -62,10 +70,14 @@ export function longestOutageAmong<R extends Timed>(
     .reduce((a, b) => (b.duration > a.duration ? b : a), { duration: 0, unanswered: [] });
 }
 
-/** The longest outage among the finished operations. An answer to a retry, after the deadline, is part of it. */
+/**
+ * Returns the longest outage among the finished operations. By default, a request that was answered
+ * only after its deadline, thanks to a retry, counts as part of an outage.
+ */
 export const longestOutageOf = (
   requests: readonly OperationRecord[],
-  isFailed: IsFailed<OperationRecord> = (one) => !isServed(one) || one.finishedAt > one.deadline,
+  isFailed: IsFailed<OperationRecord> = (request) =>
+    !isServed(request) || request.finishedAt > request.deadline,
 ): Outage =>
   longestOutageAmong(
     requests.filter(({ outcome }) => outcome !== null),

@@ -1,13 +1,25 @@
-/** Records the fate of each message that carried a version, so that violations can be explained. */
+/**
+ * Records what happened to each message that carried a version between replicas (a "carrier"):
+ * whether it arrived, was dropped, or is still in flight. This is used to explain violations, and
+ * to decide whether a write may still reach a replica.
+ *
+ * To limit memory, only a few carriers are kept per version and receiver, and a version's records
+ * are packed into integers once all its carriers have arrived on time.
+ */
 import { ByOperation } from '../history/by-operation.ts';
 import type { LossReason, Flight, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
-/** What became of a message. `beaten` means that it arrived, but the replica kept another version. */
+/**
+ * The status of a message. `beaten` means that it arrived, but the replica kept another version.
+ */
 type CarrierStatus = 'flying' | 'arrived' | 'beaten' | LossReason;
 
-/** A message's wait at its destination, caused by a `wait` fault or a paused host. */
+/**
+ * The time that a message spent waiting at its destination, because a `hold` fault held it back or
+ * its host was paused.
+ */
 export interface DeliveryWait {
   readonly reason: 'held' | 'paused';
   readonly since: Micros;
@@ -18,11 +30,13 @@ export interface CarrierMessage {
   readonly from: Slot;
   readonly to: Slot;
   readonly sentAt: Micros;
-  /** Scheduled arrival time, even if the message was dropped. */
+  /** The time at which the message was scheduled to arrive, even if it was dropped. */
   readonly scheduledArrival: Micros;
   status: CarrierStatus;
   at: Micros;
-  /** Index of the link on which the message was dropped, or -1. */
+  /**
+   * The index of the link on which the message was dropped, or -1 if it was not dropped on a link.
+   */
   droppedOnLink: number;
   supersededBy: VersionId | null;
   wait: DeliveryWait | null;
@@ -30,7 +44,10 @@ export interface CarrierMessage {
 
 /** The messages that carry one version between replicas. */
 interface VersionCarriers {
-  /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
+  /**
+   * A token that identifies the owner of this record, for copy-on-write. Any other `Propagation`
+   * must copy the record before changing it.
+   */
   readonly ownerToken: object;
   readonly carriers: CarrierMessage[];
 }
@@ -41,20 +58,23 @@ interface VersionCarriers {
  */
 type Packed = readonly number[];
 /**
- * Flag bit in a packed message record: set if the record includes the message's id and send time. Otherwise the id is
- * the previous message's id plus 1, and the send time is unchanged.
+ * A flag bit in a packed message record, set if the record includes the message's id and send time.
+ * Otherwise the id is the previous message's id plus 1, and the send time is the same as for that
+ * message.
  */
 const HAS_ID_AND_TIME = 1;
 /**
- * Flag bit in a packed message record: the receiver kept another version instead of the delivered one. The kept
- * version's id follows as two integers.
+ * A flag bit in a packed message record, set if the receiver kept another version instead of the
+ * delivered version. The id of the kept version follows as two integers.
  */
 const BEATEN = 2;
 const FLAGS = 4;
-/** Upper bound on the number of replicas. */
+/**
+ * An upper bound on the number of replicas, used to pack a sender and a receiver into one integer.
+ */
 const SLOT_LIMIT = 2 ** 12;
 
-const isPlain = ({ status, at, scheduledArrival, wait }: CarrierMessage): boolean =>
+const arrivedOnTime = ({ status, at, scheduledArrival, wait }: CarrierMessage): boolean =>
   (status === 'arrived' || status === 'beaten') && at === scheduledArrival && wait === null;
 
 function pack(carriers: readonly CarrierMessage[]): Packed {
@@ -64,7 +84,8 @@ function pack(carriers: readonly CarrierMessage[]): Packed {
     const { messageId, from, to, sentAt, scheduledArrival, supersededBy } = carrier;
     const isApart = last?.messageId !== messageId - 1 || last.sentAt !== sentAt;
     const flags = (isApart ? HAS_ID_AND_TIME : 0) + (supersededBy === null ? 0 : BEATEN);
-    // Keep every element a small integer: in V8, one float would double the array's size.
+    // Keep every element a small integer, because in V8 a single float would double the array's
+    // size.
     numbers.push(unboxed((from * SLOT_LIMIT + to) * FLAGS + flags), unboxed(scheduledArrival));
     if (isApart) numbers.push(unboxed(messageId), unboxed(sentAt));
     if (supersededBy !== null)
@@ -102,13 +123,16 @@ function unpack(numbers: Packed): CarrierMessage[] {
   return carriers;
 }
 
-/** How many messages are recorded per version and receiving replica: the first two and the latest. */
-const REPEATS = 3;
+/**
+ * The number of messages that are recorded per version and receiving replica. The first two and the
+ * latest are kept.
+ */
+const MAX_CARRIERS_PER_RECEIVER = 3;
 
 export class Propagation {
   private carriers = new ByOperation<VersionCarriers | Packed>();
   private ownerToken = {};
-  /** Time of the latest random packet loss, keyed by "from/to". */
+  /** The time of the latest random packet loss between two replicas, keyed by "from/to". */
   private lastPacketLossAt = new Map<string, Micros>();
 
   carriersOf(version: VersionId): readonly CarrierMessage[] {
@@ -139,7 +163,7 @@ export class Propagation {
     carrier.status = held === version ? 'arrived' : 'beaten';
     carrier.at = at;
     carrier.supersededBy = held === version ? null : held;
-    if (carriers.every(isPlain)) this.carriers.set(version, pack(carriers));
+    if (carriers.every(arrivedOnTime)) this.carriers.set(version, pack(carriers));
   }
 
   /** Records that a message has arrived but is held undelivered. If it was already waiting, its start time is kept. */
@@ -183,7 +207,10 @@ export class Propagation {
   }
 }
 
-/** Copies field by field, because in V8 a spread would change the object's shape and slow down property access. */
+/**
+ * Copies a record field by field, because in V8 a spread would change the object's shape and slow
+ * down property access.
+ */
 function copied(carrier: CarrierMessage): CarrierMessage {
   const {
     messageId,
@@ -232,11 +259,15 @@ function carrierOf({
   };
 }
 
-/** Makes room in `carriers` for a new message to replica `to`, so that it lists at most `REPEATS` of them. */
+/**
+ * Makes room in `carriers` for a new message to replica `to`, so that the list has at most
+ * `MAX_CARRIERS_PER_RECEIVER` messages to that replica.
+ */
 function dropRepeat(carriers: CarrierMessage[], to: Slot): void {
   let repeats = 0;
-  for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {
-    if (carriers[place]!.to === to && ++repeats === REPEATS) carriers.splice(place, 1);
+  for (let place = 0; place < carriers.length && repeats < MAX_CARRIERS_PER_RECEIVER; place++) {
+    if (carriers[place]!.to === to && ++repeats === MAX_CARRIERS_PER_RECEIVER)
+      carriers.splice(place, 1);
   }
 }
 

@@ -1,11 +1,14 @@
-/** Exact quantiles of a growing list. Sorts lazily: each query merges in the values added since the last one. */
+/**
+ * Computes exact quantiles of a growing list of numbers. The list is sorted lazily: each query
+ * merges in the values that were added since the previous query.
+ */
 import { firstWhere } from '../bisect.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import { nearestRank, nearestRankQuantile } from './latency.ts';
 
 export class ExactQuantiles {
   private numbers = new ChunkedList<number>();
-  /** A sorted copy of the values, as of the last `quantile` call. Immutable, so clones share it. */
+  /** A sorted copy of the values, as of the last query. It is immutable, so clones share it. */
   private sorted = new Float64Array(0);
 
   get length(): number {
@@ -20,13 +23,16 @@ export class ExactQuantiles {
     return nearestRankQuantile(this.ascending, share);
   }
 
-  /** The quantile of this list and `other` together, without merging them. */
+  /**
+   * Returns a quantile of the values in this list and in `other` together, without merging the two
+   * lists.
+   */
   quantileWith(other: ExactQuantiles, share: number): number | null {
     const own = this.ascending;
     const others = other.ascending;
     if (own.length + others.length === 0) return null;
     const rank = nearestRank(own.length + others.length, share);
-    // Finds how many of the `rank` smallest values are this list's.
+    // Find, by binary search, how many of the `rank` smallest values come from this list.
     const least = Math.max(0, rank - others.length);
     const most = Math.min(rank, own.length);
     const low = firstWhere(least, most, (at) => own[at]! >= others[rank - at - 1]!);

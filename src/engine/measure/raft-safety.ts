@@ -1,4 +1,12 @@
-/** The five safety properties in figure 3 of the Raft paper, for a protocol that declares its state. */
+/**
+ * Checks the five safety properties in figure 3 of the Raft paper, for a protocol that reports its
+ * Raft state (role, term, log and commit index).
+ *
+ * The checker is given a replica's state after each of its steps, and examines only what has
+ * changed. It remembers the leader of each term, the first log that held each entry, and who
+ * committed each log position. A violation is reported as two observed states that cannot both
+ * occur in a correct Raft.
+ */
 import type { Micros, ReplicaId } from '../model.ts';
 import { isMajority } from '../quorum.ts';
 
@@ -13,7 +21,7 @@ export const RAFT_PROPERTIES = [
 ] as const;
 export type RaftProperty = (typeof RAFT_PROPERTIES)[number];
 
-/** What the properties speak of. */
+/** The things that the properties are about: an elected leader, a log entry or a commit. */
 export type RaftSubject = 'leader' | 'entry' | 'commit';
 
 export interface RaftView {
@@ -23,7 +31,7 @@ export interface RaftView {
   readonly commitIndex: number;
 }
 
-/** A replica, as it was after one of its steps. */
+/** The state of a replica after one of its steps. */
 export interface Witness extends RaftView {
   readonly replica: ReplicaId;
   readonly at: Micros;
@@ -32,16 +40,19 @@ export interface Witness extends RaftView {
 export interface RaftViolation {
   readonly property: RaftProperty;
   readonly at: Micros;
-  /** The log index at fault, from 1. It is 0 for Election Safety. */
+  /** The 1-based log index at which the property is violated. It is 0 for Election Safety. */
   readonly index: number;
-  /** The two states that cannot both occur. For Leader Completeness, the first has committed and the second leads. */
+  /**
+   * Two states that cannot both occur in a correct Raft. For Leader Completeness, the first is the
+   * replica that committed the entry, and the second is the leader that lacks it.
+   */
   readonly witnesses: readonly [Witness, Witness];
 }
 
 const isSameEntry = (a?: DeclaredEntry, b?: DeclaredEntry): boolean =>
   a?.term === b?.term && a?.request === b?.request;
 
-/** The number of entries with which both logs begin. */
+/** Returns the number of entries at the start of the two logs that are the same in both. */
 export function commonLength(a: readonly DeclaredEntry[], b: readonly DeclaredEntry[]): number {
   let length = 0;
   while (length < a.length && isSameEntry(a[length], b[length])) length++;
@@ -49,20 +60,29 @@ export function commonLength(a: readonly DeclaredEntry[], b: readonly DeclaredEn
 }
 
 export class RaftSafety {
-  /** The first violation of each property, in the order found. */
+  /** The first violation of each property, in the order in which they were found. */
   violations: readonly RaftViolation[] = [];
-  /** True once an entry was committed that no majority ever held, or was dropped at a restart or without a conflict. */
+  /**
+   * True once replication has failed: an entry was committed although no majority ever held it, or
+   * a replica dropped an entry at a restart or without a conflict with the leader's log.
+   */
   hasLostReplication = false;
-  /** By replica. A replica that is down keeps its last state, and its next one replaces it. */
+  /**
+   * The latest observed state of each replica. A replica that is down keeps its last state until it
+   * reports a new state.
+   */
   latest: (Witness | undefined)[] = [];
-  /** Each leader at its election. */
+  /** For each term, the state of its leader at the time of the election. */
   leaderOfTerm = new Map<number, Witness>();
-  /** The first log to hold an entry of each index and term. */
+  /** For each log position and term, the first observed state whose log held such an entry. */
   private firstHolder = new Map<string, Witness>();
-  /** By log position: of the replicas that have committed it, the one that did so in the lowest term. */
+  /**
+   * For each log position, the state of the replica that committed that position in the lowest
+   * term.
+   */
   private committedBy: Witness[] = [];
 
-  /** By index and term: the replicas that have ever held the entry. */
+  /** For each log position and term, the replicas that have ever held that entry. */
   private holders = new Map<string, readonly ReplicaId[]>();
   private readonly replicaCount: number;
 
@@ -82,7 +102,7 @@ export class RaftSafety {
     return copy;
   }
 
-  /** Those that have occurred in this run. */
+  /** Lists the subjects (leader, entry, commit) that have occurred in this run. */
   *subjects(): Generator<RaftSubject> {
     if (this.leaderOfTerm.size > 0) yield 'leader';
     if (this.firstHolder.size > 0) yield 'entry';
@@ -103,7 +123,10 @@ export class RaftSafety {
     this.checkCommitted(now, Math.min(before?.commitIndex ?? 0, unchanged));
   }
 
-  /** As far as it is known: a leader's log in a later term says nothing about this one. */
+  /**
+   * Returns the latest known log of the leader of `term`. Only states from that term are used,
+   * because the same replica's log in a later term may have changed.
+   */
   private leaderLog(term: number): RaftView['log'] {
     const elected = this.leaderOfTerm.get(term);
     const latest = elected && this.latest[elected.replica];
@@ -130,7 +153,8 @@ export class RaftSafety {
 
   private checkComplete(leader: Witness, position: number): void {
     const committer = this.committedBy[position]!;
-    // A delayed vote may rightly elect a leader of an earlier term, which never learns of the entry.
+    // Check only leaders of later terms. A delayed vote may legitimately elect a leader of an
+    // earlier term that does not have the entry.
     if (leader.term <= committer.term) return;
     if (!isSameEntry(leader.log[position], committer.log[position]))
       this.report('leader-completeness', position + 1, committer, leader);
@@ -148,7 +172,11 @@ export class RaftSafety {
     }
   }
 
-  /** A commit index may fall, as it does in the paper after a restart. What was committed stays so. */
+  /**
+   * Checks the log positions that a replica has newly committed, starting at `from`. A replica's
+   * commit index may decrease, as it does in the paper after a restart, but an entry that was once
+   * committed must never change.
+   */
   private checkCommitted(now: Witness, from: number): void {
     for (let position = from; position < now.commitIndex; position++) {
       const first = this.committedBy[position];
@@ -158,7 +186,8 @@ export class RaftSafety {
       this.committedBy[position] = now;
       const holders = this.holders.get(`${position} ${now.log[position]!.term}`)!;
       if (!isMajority(holders.length, this.replicaCount)) this.hasLostReplication = true;
-      // A leader's log only grows by entries of its own term, so its log at the election decides.
+      // Check each leader's log as it was at its election. That is enough, because a leader only
+      // appends entries of its own term.
       for (const leader of this.leaderOfTerm.values()) this.checkComplete(leader, position);
     }
   }

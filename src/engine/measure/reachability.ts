@@ -1,4 +1,7 @@
-/** Tracks which replicas can reach each other. Cached: every request needs it, and only faults change it. */
+/**
+ * Tracks which replicas can reach each other. The results are cached, because every request needs
+ * them and only faults change them.
+ */
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import { siteComponents } from './world.ts';
@@ -10,7 +13,7 @@ export class ReplicaReachability {
   componentOfSite: readonly number[];
   /** Directed host pairs whose messages are dropped or held back, e.g. "block 0/2" or "hold 0/2" (host indices). */
   private readonly blockedPairs: Set<string>;
-  /** Cache of the replicas that each replica can reach. Cleared on every fault. */
+  /** A cache of the replicas that each replica can reach. It is cleared on every fault. */
   private reachableCache: (readonly ReplicaView[] | undefined)[] = [];
 
   constructor(world: World, original?: ReplicaReachability) {
@@ -58,7 +61,10 @@ export class ReplicaReachability {
     });
   }
 
-  /** True if either direction between two hosts is blocked or held: a round trip needs both. */
+  /**
+   * Returns true if messages between two hosts are blocked or held in either direction, because a
+   * round trip needs both directions.
+   */
   private isBlocked(a: number, b: number): boolean {
     return [`${a}/${b}`, `${b}/${a}`].some(
       (pair) => this.blockedPairs.has(`block ${pair}`) || this.blockedPairs.has(`hold ${pair}`),

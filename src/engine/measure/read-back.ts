@@ -19,17 +19,20 @@ export function stalenessOf(
   return behind;
 }
 
+/** Counts the stale reads whose data was older than the age that their reply stated. */
 export function countOlderThanStated(records: readonly OperationRecord[]): number {
   const behind = stalenessOf(records);
   return records.filter((record) => {
-    const [known, { k, t } = { k: 0, t: 0 }] = [asOf(record), behind.get(record.id)];
-    return known !== undefined && k > 0 && t > record.invokedAt - known;
+    const freshAt = asOf(record);
+    const { k, t } = behind.get(record.id) ?? { k: 0, t: 0 };
+    return freshAt !== undefined && k > 0 && t > record.invokedAt - freshAt;
   }).length;
 }
 
 /**
- * Measures read staleness for clients that write, wait and then read. Maps each waiting time to the number of
- * acknowledged writes that each read missed. `afterOf` gives a client's waiting time.
+ * Measures read staleness for clients that write, wait and then read. Returns a map from each
+ * waiting time to the number of acknowledged writes that each read missed. `afterOf` gives a
+ * client's waiting time.
  */
 export function readBack(
   records: readonly OperationRecord[],

@@ -6,7 +6,7 @@ import type { Micros, OperationId } from '../model.ts';
 import { branchOf } from './branches.ts';
 
 export interface ReplicationLag {
-  /** Committed entries that the follower has not applied. */
+  /** The number of committed entries that the follower has not applied. */
   readonly entries: number;
   /** The age of the oldest write that the follower has not applied, counted from its acknowledgement. */
   readonly time: Micros;
@@ -30,8 +30,9 @@ export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly Repli
 }
 
 /**
- * How far a replica lags behind its leader, even if the leader is unreachable. In a split brain, uses the leader on the
- * replica's fork of the log. Null if the replica is down or has no leader.
+ * Returns how far a replica lags behind its leader, even if the leader is unreachable. In a split
+ * brain, it uses the leader on the replica's own fork of the log. Returns null if the replica is
+ * down or has no leader.
  */
 export function lagOf(
   replica: ReplicaView,

@@ -1,16 +1,19 @@
 /**
- * Evenly spaced samples of a run, for charts. When there are too many, every other one is dropped and the interval
- * doubles, so the number is bounded for any run length.
+ * Stores evenly spaced samples of a run, for charts. When there are too many, every second sample
+ * is dropped and the interval doubles, so the number of samples is bounded for any length of run.
  */
 import type { Micros } from '../model.ts';
 import type { MeterSample, MeterSamples } from './measures.ts';
 
-/** Initial sample interval, in microseconds. At this rate `SAMPLES_MAX` samples cover a minute. */
-const FINEST: Micros = 250_000;
+/**
+ * The initial interval between samples, in microseconds. At this rate, `SAMPLES_MAX` samples cover
+ * a minute.
+ */
+const INITIAL_INTERVAL: Micros = 250_000;
 export const SAMPLES_MAX = 240;
 
 export class Sampler {
-  private interval: Micros = FINEST;
+  private interval: Micros = INITIAL_INTERVAL;
   private list: readonly MeterSample[] = [];
 
   get nextAt(): Micros {

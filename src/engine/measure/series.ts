@@ -1,3 +1,8 @@
+/**
+ * Splits a run into periods in which the same sites can reach each other, and counts the
+ * availability of each site and each side of a partition in every period.
+ */
+
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
@@ -22,18 +27,22 @@ interface OpenPeriod {
 }
 
 const shallowCopies = <T extends object>(list: readonly T[]): T[] =>
-  list.map((one) => ({ ...one }));
+  list.map((item) => ({ ...item }));
 
-/** A request counts for the side that its client is on, so a side's count is the sum over its sites. */
+/**
+ * Converts an open period to its final form. A request counts for the side that its client is on,
+ * so the count of a side is the sum over its sites.
+ */
 function closedPeriod(
   { since, cutFibres, sideOf, byPlace }: OpenPeriod,
   until: Micros | null,
 ): Period {
   const sides = [...new Set(sideOf)].map((id) => {
     const own = byPlace.filter((_, site) => sideOf[site] === id);
-    // Importing d3-array here would put all that any worker uses of it into the first script.
+    // Sum by hand, because importing d3-array here would pull everything that any worker uses from
+    // it into the page's first script.
     const sum = (field: 'answered' | 'closed'): number =>
-      own.reduce((all, one) => all + one[field], 0);
+      own.reduce((all, count) => all + count[field], 0);
     return { id, answered: sum('answered'), closed: sum('closed') };
   });
   return { since, until, cut: cutFibres, sides, byPlace: shallowCopies(byPlace) };

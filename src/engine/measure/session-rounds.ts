@@ -1,23 +1,29 @@
 /**
- * Checks session guarantees in batches, for cache locality: each session's state is large and rarely touched.
- * Reading results or cloning flushes the batch first, so batching is not observable.
+ * Feeds the session-guarantee checker in batches instead of event by event. That improves CPU cache
+ * locality, because the state of each session is large and rarely touched. The pending batch is
+ * flushed before results are read or the checker is cloned, so the batching cannot be observed.
  */
 import type { SessionChecker } from '../checker/sessions.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { completionEvent } from '../history/recorder.ts';
 import type { Stamps } from './stamps.ts';
 
-/** Maximum number of history events per batch. A full batch takes a few ms to check. */
-const ROUND = 4096;
+/**
+ * The maximum number of history events in a batch. A full batch takes a few milliseconds to check.
+ */
+const BATCH_SIZE = 4096;
 
 export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
   private readonly onViolation: (record: OperationRecord) => void;
-  /** The operations to check in the next batch. Held as records, not history events, to create less garbage. */
+  /**
+   * The operations to check in the next batch. They are held as records instead of history events,
+   * to create less garbage.
+   */
   private readonly pendingBatch: OperationRecord[] = [];
 
-  /** `broken` is called for each operation that violates a session guarantee. */
+  /** `onViolation` is called for each operation that violates a session guarantee. */
   constructor(
     checker: SessionChecker,
     stamps: Stamps | undefined,
@@ -34,7 +40,7 @@ export class SessionRounds {
     if (type === 'invoke' ? f === 'read' : type !== 'ok') return;
     if (type === 'ok' && version !== undefined) this.stamps?.relyOn(version);
     if (type === 'ok' && seen !== undefined) this.stamps?.relyOn(seen);
-    if (this.pendingBatch.push(record) === ROUND) this.flush();
+    if (this.pendingBatch.push(record) === BATCH_SIZE) this.flush();
   }
 
   /** Checks the pending batch and returns the up-to-date checker. */

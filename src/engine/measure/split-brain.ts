@@ -3,7 +3,10 @@ import type { Micros } from '../model.ts';
 import { rivalPrimaries } from './replication.ts';
 import type { LiveRunState, World } from './world.ts';
 
-/** By service name: the total length of past split-brain periods, and the start of the current one. */
+/**
+ * For each service name, the total length of its past split-brain periods (`past`), and the start
+ * of the current period (`since`), which is null if there is none.
+ */
 export type SplitBrains = Readonly<
   Record<string, { readonly past: Micros; readonly since: Micros | null }>
 >;
@@ -15,6 +18,10 @@ export const PRIMARY_NOTES: ReadonlySet<string> = new Set([
   'took-over',
 ]);
 
+/**
+ * Returns `known` updated to the current state of the replicas, starting or ending a split-brain
+ * period for each service where necessary.
+ */
 export function reviewed(
   known: SplitBrains,
   now: Micros,

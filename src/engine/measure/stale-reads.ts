@@ -1,8 +1,10 @@
 /**
- * Decides which reads are stale, and remembers what each answer lacked when it ended.
+ * Decides which reads are stale, and remembers which confirmed updates each answer lacked when its
+ * request completed.
  *
- * A read is stale if a newer write was confirmed before it began. It is also stale if it lacks a confirmed update that is
- * not lost, unless a checker blames it already: a request has only one outcome.
+ * A read is stale if a newer write was confirmed before the read began. A read is also stale if its
+ * value lacks a confirmed update that is not lost. That second rule does not apply if a checker has
+ * already reported the read as a violation, because a request has only one outcome.
  */
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
@@ -32,7 +34,10 @@ export class StaleReads {
     return this.meter.newestMissed(read, (id) => history.operation(id));
   }
 
-  /** Call when an operation is answered. Returns its staleness, which is zero for a fresh read and null for a write. */
+  /**
+   * Records that an operation was answered, and returns its staleness. The staleness is zero for a
+   * fresh read, and null for a write.
+   */
   answered(
     event: HistoryEvent,
     record: OperationRecord,

@@ -1,21 +1,30 @@
-/** The last-write-wins timestamp of every version seen on a replica, comparable across protocol switches. */
+/**
+ * Stores the last-write-wins timestamp of every version that was seen on a replica. The timestamps
+ * are adjusted so that they stay comparable across protocol switches.
+ */
 import { ByOperation } from '../history/by-operation.ts';
 import { INITIAL } from '../model.ts';
 import type { HeldVersion, VersionId } from '../model.ts';
 
 type Stamp = HeldVersion['stamp'];
 
-/** Added to timestamps once per protocol switch, so that later writes win. Larger than any run's duration. */
-const ERA = 2 ** 45;
+/**
+ * An offset that is added to timestamps once for each protocol switch, so that writes after a
+ * switch win over earlier writes. It is larger than any run's duration.
+ */
+const SWITCH_OFFSET = 2 ** 45;
 
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
   /** Each version's timestamp. Null is a placeholder, set by `relyOn`, for a version that has no timestamp yet. */
   private stamps: ByOperation<Stamp | null>;
-  /** Called before a recorded timestamp changes. Not copied to clones. */
+  /** A callback that runs before a recorded timestamp changes. It is not copied to clones. */
   beforeChange: (() => void) | null = null;
-  /** Number of protocol switches so far. Timestamps set after a switch are newer than all earlier ones. */
+  /**
+   * The number of protocol switches so far. Timestamps that are set after a switch are newer than
+   * all earlier timestamps.
+   */
   private protocolSwitchCount: number;
 
   constructor(stamps = new ByOperation<Stamp | null>(), switchCount = 0) {
@@ -44,18 +53,24 @@ export class Stamps {
       version,
       this.protocolSwitchCount === 0
         ? stamp
-        : [stamp[0] + this.protocolSwitchCount * ERA, stamp[1]],
+        : [stamp[0] + this.protocolSwitchCount * SWITCH_OFFSET, stamp[1]],
     );
   }
 
-  /** True if `held` has the later timestamp, so `version` can never replace it. */
+  /**
+   * Returns true if `held` has a later timestamp than `version`, so that `version` can never
+   * replace it.
+   */
   beats(held: VersionId, version: VersionId): boolean {
     const a = this.get(held);
     const b = this.get(version);
     return a !== undefined && b !== undefined && byStamp(a, b) > 0;
   }
 
-  /** The version with the latest timestamp. The initial version has none, and loses to any other. */
+  /**
+   * Returns the version with the latest timestamp. The initial version has no timestamp, and loses
+   * to any other version.
+   */
   newestOf(versions: readonly VersionId[]): VersionId {
     return versions.reduce((a, b) => (a === INITIAL || this.beats(b, a) ? b : a));
   }

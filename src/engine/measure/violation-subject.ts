@@ -9,9 +9,16 @@ interface ViolationSubject {
   readonly missedVersion: VersionId | undefined;
 }
 
-/** Compares two versions by timestamp: negative if `a` is older, undefined if either is unknown. */
+/**
+ * Compares two versions by timestamp. The result is negative if `a` is older, and undefined if
+ * either timestamp is unknown.
+ */
 export type OrderOf = (a: VersionId, b: VersionId) => number | undefined;
 
+/**
+ * Returns the operation that saw outdated data in a violation, and the version that this operation
+ * missed.
+ */
 export function readerOf(
   violation: Violation,
   history: History,
@@ -42,7 +49,10 @@ export function readerOf(
   return { reader: history.operation(violation.blame), missedVersion: second };
 }
 
-/** Given two conflicting versions, returns the newer one and the operation that read the older one. */
+/**
+ * For a conflict between two versions, returns the newer version and the operation that read the
+ * older version.
+ */
 function subjectOfOrderConflict(
   { versions: [first, second], edges, blame }: Violation,
   history: History,
@@ -50,8 +60,8 @@ function subjectOfOrderConflict(
 ): ViolationSubject {
   const a = history.operation(first!);
   const b = history.operation(second!);
-  const wasOver = (one?: OperationRecord, other?: OperationRecord): boolean =>
-    one !== undefined && other !== undefined && one.finishedIndex < other.invokedIndex;
+  const wasOver = (earlier?: OperationRecord, later?: OperationRecord): boolean =>
+    earlier !== undefined && later !== undefined && earlier.finishedIndex < later.invokedIndex;
   // Order the two versions by when they were written, or by timestamp if the writes were concurrent.
   const isOlder = wasOver(a, b) || (!wasOver(b, a) && (orderOf(first!, second!) ?? -1) < 0);
   const shown = edges.find(({ from, why }) => from === second && why === 'reads-from');

@@ -19,7 +19,10 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
   return newest;
 }
 
-/** True if `replicas` include a majority of the key's voters (of both voter sets, in joint consensus). */
+/**
+ * Returns true if `replicas` include a majority of the key's voters. During joint consensus, they
+ * must include a majority of both voter sets.
+ */
 export function formsMajority(replicas: readonly ReplicaView[], key: Key): boolean {
   const voters = votersAmong(replicas, key);
   if (!voters) return false;

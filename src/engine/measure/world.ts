@@ -5,16 +5,19 @@ import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { AgreesBy, Content, HeldVersion, Key, Micros } from '../model.ts';
 import type { CallPaths } from './call-paths.ts';
 
-/** The parts of a scenario that stay constant during a run. */
+/**
+ * The parts of a scenario that stay constant during a run, in the indexed form that the meters use.
+ */
 export interface World {
   readonly sites: number;
   readonly fibres: readonly { readonly a: number; readonly b: number }[];
+  /** All replicas of all services. A replica's index in this list is called its slot. */
   readonly slots: readonly {
     readonly service: number;
     readonly replica: number;
     readonly host: number;
     readonly site: number;
-    /** Clock drift, in microseconds gained per second. */
+    /** The drift of the host's clock, in microseconds gained per second. */
     readonly drift: number;
   }[];
   readonly services: readonly {
@@ -28,12 +31,15 @@ export interface World {
   }[];
   /** For each client, the global index of the replica that it sends requests to. */
   readonly clientSlots: readonly Slot[];
-  /** True for CRDT and ledger keys, which are not checked for linearizability. Null if the scenario has none. */
+  /**
+   * Returns true for CRDT and ledger keys, which are not checked for linearizability. The field is
+   * null if the scenario has no such keys.
+   */
   readonly merges: ((service: string, key: Key) => boolean) | null;
-  /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */
+  /** Returns the displayed value of a CRDT. The field is absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;
   readonly valueRules?: ByKey<ValueRules>;
-  /** True if any client makes blind writes. */
+  /** True if any client makes blind writes, which overwrite a key without reading it. */
   readonly overwrites: boolean;
   /** The simulated length of the run. */
   readonly duration: Micros;
@@ -47,7 +53,10 @@ export interface LiveRunState {
   readonly calls?: CallPaths | undefined;
 }
 
-/** Returns a function that finds a running replica's version of a key. Valid until the replica's next input. */
+/**
+ * Returns a function that finds a running replica's version of a key. That function is valid only
+ * until the replica handles its next input.
+ */
 export function versionsOn({
   protocol,
   state,

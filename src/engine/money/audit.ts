@@ -1,4 +1,7 @@
-/** Tracks bank balances. It reads each bank's most up-to-date replica, so it works without a leader. */
+/**
+ * Tracks the balances of the banks in a run. For each bank it reads the most up-to-date replica, so
+ * it also works while a bank has no leader.
+ */
 import type { RunObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
 import type { Key, Micros } from '../model.ts';
@@ -49,7 +52,7 @@ export class Audit implements RunObserver {
     return moneyBy(this.scenario, (service) => this.mostAdvancedReplicas[service]);
   }
 
-  /** The sum over all accounts of their worst overdraft, in rupees. */
+  /** The sum of the worst overdraft of each account, in rupees. */
   get belowZero(): number {
     return [...this.lowestNegativeBalances.values()].reduce((sum, balance) => sum - balance, 0);
   }

@@ -1,3 +1,9 @@
+/**
+ * Builds a "book" for each account that the clients have updated. A book holds the account's
+ * balance and ledger entries as the replicas store them, next to the clients' requests, so that the
+ * two can be reconciled.
+ */
+
 import { clearingOf } from '../datatypes/clearing/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import { accountOf } from '../datatypes/account/record.ts';
@@ -19,13 +25,13 @@ const METHODS: Readonly<Record<string, PaymentMethod>> = {
   orders: 'neft',
 };
 
-interface Booked {
+interface PostingState {
   readonly status: 'taken' | 'refused' | 'open';
-  /** When the payment's batch was settled, if the payment method uses batches. */
+  /** The time at which the payment's batch was settled, if the payment method uses batches. */
   readonly batch?: Micros;
 }
 
-const POSTING_STATUSES: Readonly<Record<string, Booked['status']>> = {
+const POSTING_STATUSES: Readonly<Record<string, PostingState['status']>> = {
   done: 'taken',
   queued: 'open',
 };
@@ -38,8 +44,10 @@ export interface AccountBook {
   readonly initialBalance: number;
   readonly balance: number;
   /** Each payment's status in this account's ledger, keyed by the client's operation id. */
-  readonly postings: ReadonlyMap<OperationId, Booked>;
-  /** True if the payment `id`, which is not in the ledger yet, may still be recorded there. */
+  readonly postings: ReadonlyMap<OperationId, PostingState>;
+  /**
+   * Returns true if the payment `id`, which is not in the ledger yet, may still be recorded there.
+   */
   readonly mayStillBePosted: (id: OperationId) => boolean;
   /** The interval between settlement batches, if payments are settled in batches. */
   readonly batchInterval?: Micros;
@@ -55,7 +63,10 @@ function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['rep
   return replicas.filter((replica) => (replica.state ? running : surviving).includes(replica));
 }
 
-/** For each service, its replicas and the versions they hold. Omits the losing side of a split brain. */
+/**
+ * Returns, for each service, its replicas and the versions that they hold. Replicas on the losing
+ * side of a split brain are omitted.
+ */
 function replicasByService({ scenario, replicas }: LedgerSource) {
   return new Map(
     Object.keys(scenario.services).map((id, index) => [
@@ -68,7 +79,10 @@ function replicasByService({ scenario, replicas }: LedgerSource) {
   );
 }
 
-/** The content that replicas will converge on: the join for a CRDT, else the newest version. */
+/**
+ * Returns the content on which the replicas will converge: the join of all versions for a CRDT, and
+ * otherwise the newest version.
+ */
 export function convergedContent(
   versions: readonly HeldVersion[],
   { join }: Kind,
@@ -84,7 +98,7 @@ function bookedIn(method: PaymentMethod, content: Content): AccountBook['posting
     return new Map(ledgerOf(content).entries.map(({ id }) => [id, { status: 'taken' }]));
   const { postings } = method === 'card' ? accountOf(content) : clearingOf(content);
   return new Map(
-    postings.map(({ id, status, ...more }): [OperationId, Booked] => [
+    postings.map(({ id, status, ...more }): [OperationId, PostingState] => [
       parentOperation(id),
       { ...more, status: POSTING_STATUSES[status] ?? 'refused' },
     ]),
@@ -93,20 +107,22 @@ function bookedIn(method: PaymentMethod, content: Content): AccountBook['posting
 
 export function booksIn(run: LedgerSource): readonly AccountBook[] {
   const { scenario, history } = run;
-  const kinds = new Map(Object.entries(scenario.services).map(([id, one]) => [id, kindsOf(one)]));
+  const kinds = new Map(
+    Object.entries(scenario.services).map(([id, settings]) => [id, kindsOf(settings)]),
+  );
   const accounts = new Map<
     string,
     { paymentMethod: PaymentMethod; homeService: string; clientUpdates: OperationRecord[] }
   >();
-  for (const one of history) {
-    const { service, op } = one;
+  for (const record of history) {
+    const { service, op } = record;
     const method = METHODS[kinds.get(service)!(op.key).name];
     if (!method || op.f !== 'update') continue;
     const homeService = method === 'wallet' ? service : bankOf(op.key);
     const name = `${homeService}/${op.key}`;
     if (!accounts.has(name))
       accounts.set(name, { paymentMethod: method, homeService, clientUpdates: [] });
-    accounts.get(name)!.clientUpdates.push(one);
+    accounts.get(name)!.clientUpdates.push(record);
   }
   const replicas = replicasByService(run);
   return [...accounts.values()].map(
@@ -124,8 +140,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
         initialBalance,
         balance: content.data ?? 0,
         postings: bookedIn(method, content),
-        // True if the payment may still reach the ledger. Card payments and bank transfers are always retried, but a
-        // wallet payment survives only if some replica has it.
+        // Card payments and bank transfers are always retried, so they may always still reach the
+        // ledger. A wallet payment can do so only if some replica has it.
         mayStillBePosted: (id) =>
           method !== 'wallet' ||
           versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

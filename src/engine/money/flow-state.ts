@@ -1,4 +1,8 @@
-/** Inspects replica state to find how far each multi-step payment has got, and what its service calls did. */
+/**
+ * Inspects the state of the replicas to find how far each multi-step payment has progressed, and
+ * what effect its calls to other services had. A multi-step payment (a "flow") is a state machine,
+ * described by a `FlowTable`, whose states are called stages.
+ */
 import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
@@ -15,9 +19,15 @@ import type { Simulation } from '../simulation/simulation.ts';
 import { kindsOf } from '../scenario/built-in-kinds.ts';
 
 export interface CallEffect {
-  /** What the called service did, even if its reply was lost. `unknown` if all its replicas are down. */
+  /**
+   * What the called service did, even if its reply was lost. It is `unknown` if all replicas of
+   * that service are down.
+   */
   readonly effect: 'done' | 'held' | 'queued' | 'refused' | 'undone' | 'none' | 'unknown';
-  /** How many times retries repeated the call's effect, which happens only if the callee is not idempotent. */
+  /**
+   * The number of times that retries repeated the call's effect. That happens only if the called
+   * service is not idempotent.
+   */
   readonly repeats?: number;
 }
 
@@ -25,26 +35,32 @@ export const payeeOf = ({ op }: OperationRecord): string | undefined =>
   op.f === 'update' ? actionFieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
 
 export const stageIn = (content: Content | null, id: OperationId): string | null =>
-  (content && paymentsOf(content).find((one) => one.id === id)?.stage) ?? null;
+  (content && paymentsOf(content).find((payment) => payment.id === id)?.stage) ?? null;
 
-/** The name in `table` of the call with this id. */
+/** Returns the name that a flow's table gives to the call with this id. */
 export const nameOfCall = ({ calls }: FlowTable, call: OperationId): string | undefined =>
   Object.keys(calls)[ordinalOf(call) % STEPS];
 
-function inLedger(content: Content, call: OperationId): CallEffect {
+function effectInLedger(content: Content, call: OperationId): CallEffect {
   const { entries } = ledgerOf(content);
   if (entries.some(({ undoes }) => undoes === call)) return { effect: 'undone' };
   return { effect: entries.some(({ id }) => id === call) ? 'done' : 'none' };
 }
 
-/** The effect that one call of a multi-step payment had on the account whose state is `content`. */
-function inAccount(content: Content, call: OperationId): CallEffect {
+/**
+ * Returns the effect that one call of a multi-step payment had on the account whose state is
+ * `content`.
+ */
+function effectInAccount(content: Content, call: OperationId): CallEffect {
   const { status = 'none', repeats } =
     accountOf(content).postings?.find(({ id }) => id === call) ?? {};
   return { effect: status === 'busy' ? 'refused' : status, ...(repeats && { repeats }) };
 }
 
-/** Queries the current state of multi-step payments. Each replica and key is read lazily, at most once. */
+/**
+ * Returns functions that query the current state of the multi-step payments. Each replica and each
+ * key is read lazily, and at most once.
+ */
 export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>) {
   const ids = Object.keys(scenario.services);
   const kinds = new Map(ids.map((id) => [id, kindsOf(scenario.services[id]!)]));
@@ -52,11 +68,14 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
   const heldAt = (slot: number): ReadonlyMap<Key, HeldVersion> => {
     const { state, protocol } = replicas[slot]!;
     if (!bySlot.has(slot))
-      bySlot.set(slot, new Map(protocol.versions(state!).map((one) => [one.key, one])));
+      bySlot.set(slot, new Map(protocol.versions(state!).map((version) => [version.key, version])));
     return bySlot.get(slot)!;
   };
   const byKey = new Map<string, Content>();
-  /** The value that the running replicas will converge on for this key; null if all are down. */
+  /**
+   * Returns the value of a key on which the running replicas will converge, or null if all replicas
+   * are down.
+   */
   const newest = (service: string, key: Key): Content | null => {
     const running = replicas.filter((replica) => ids[replica.service] === service && replica.state);
     const up = onSurvivingBranch(running);
@@ -72,28 +91,36 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
   const tableOf = (service: string, key: Key) => kinds.get(service)!(key).flow;
   const isMoney = ({ service, key }: { service: string; key: Key }): boolean =>
     kinds.get(service)!(key).unit === undefined;
-  /** The payment's stage; null if it is not a multi-step payment or no running replica has it. */
+  /**
+   * Returns a payment's current stage. Returns null if it is not a multi-step payment, or if no
+   * running replica has it.
+   */
   const stageOf = ({ id, service, op }: OperationRecord): string | null =>
     tableOf(service, op.key) ? stageIn(newest(service, op.key), id) : null;
-  const isOpen = (one: OperationRecord): boolean => {
-    const stage = stageOf(one);
-    return stage !== null && !hasEnded(tableOf(one.service, one.op.key)!, stage);
+  const isOpen = (payment: OperationRecord): boolean => {
+    const stage = stageOf(payment);
+    return stage !== null && !hasEnded(tableOf(payment.service, payment.op.key)!, stage);
   };
-  /** What the called service did with the payment's call named `name`. Null if there is no such call. */
-  const effectOf = (one: OperationRecord, name: string): CallEffect | null => {
-    const { calls = {} } = (one.op.f === 'update' && tableOf(one.service, one.op.key)) || {};
+  /**
+   * Returns what the called service did with the payment's call named `name`, or null if the
+   * payment has no such call.
+   */
+  const effectOf = (payment: OperationRecord, name: string): CallEffect | null => {
+    const { calls = {} } =
+      (payment.op.f === 'update' && tableOf(payment.service, payment.op.key)) || {};
     const step = Object.keys(calls).indexOf(name);
     if (step < 0) return null;
-    const { service, key } = calleeOf(calls[name]!, one.op.key, payeeOf(one));
+    const { service, key } = calleeOf(calls[name]!, payment.op.key, payeeOf(payment));
     const content = newest(service, key);
     if (!content) return { effect: 'unknown' };
     const isLedger = kinds.get(service)!(key).name === KINDS.ledger.name;
-    return (isLedger ? inLedger : inAccount)(content, stepId(one.id, step));
+    return (isLedger ? effectInLedger : effectInAccount)(content, stepId(payment.id, step));
   };
-  /** The service and account of each call that a payment may make. */
-  const callsOf = (one: OperationRecord) => {
-    const { calls = {} } = (one.op.f === 'update' && tableOf(one.service, one.op.key)) || {};
-    return Object.values(calls).map((call) => calleeOf(call, one.op.key, payeeOf(one)));
+  /** Returns the service and the account that each of a payment's possible calls goes to. */
+  const callsOf = (payment: OperationRecord) => {
+    const { calls = {} } =
+      (payment.op.f === 'update' && tableOf(payment.service, payment.op.key)) || {};
+    return Object.values(calls).map((call) => calleeOf(call, payment.op.key, payeeOf(payment)));
   };
   return { callsOf, ids, heldAt, newest, tableOf, isMoney, stageOf, isOpen, effectOf };
 }

@@ -1,4 +1,7 @@
-/** A snapshot of a run's multi-step payments (flows) for the UI: latest operations, open calls and load. */
+/**
+ * Builds a snapshot of a run's multi-step payments ("flows") for the UI: the progress of each
+ * user's latest payment, the open calls between services, and the current load.
+ */
 import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
@@ -14,6 +17,9 @@ import type { CallEffect, FlowState } from './flow-state.ts';
 import type { Flows } from '../simulation/flows.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
+/**
+ * One call that a multi-step payment has made to another service, with its attempts and its effect.
+ */
 export interface TrailCall
   extends Omit<ServiceCallHop, 'act'>, Pick<FlowCall, 'act' | 'of'>, CallEffect {
   /** The call's name in the payment's state machine (`FlowTable`). */
@@ -21,11 +27,11 @@ export interface TrailCall
   readonly amount: number;
   /** True if the call's target key stores an amount of money. */
   readonly isMoney: boolean;
-  /** Time of the next retry; null if the payment is not waiting for this call's reply. */
+  /** The time of the next retry, or null if the payment is not waiting for this call's reply. */
   readonly retryAt: Micros | null;
 }
 
-/** One multi-step payment: what its client knows, and what really happened. */
+/** The progress of one multi-step payment, both as its client knows it and as it really is. */
 export interface Trail {
   readonly operation: OperationRecord;
   readonly table: FlowTable;
@@ -36,9 +42,12 @@ export interface Trail {
   /** The payment's outcome as the client learned it from a status check, after the original request had timed out. */
   readonly lateReply: string | null;
   readonly nextCheckAt: Micros | null;
-  /** Number of the same client's earlier operations that are still pending. */
+  /** The number of the same client's earlier operations that are still pending. */
   readonly earlier: number;
-  /** The payment's actual stage, whatever the client knows; null if no running replica has the payment. */
+  /**
+   * The payment's actual stage, whatever the client knows. It is null if no running replica has the
+   * payment.
+   */
   readonly stage: string | null;
   readonly calls: readonly TrailCall[];
 }
@@ -47,19 +56,25 @@ export interface Trail {
 interface Link {
   readonly caller: string;
   readonly callee: string;
-  /** Number of calls unanswered for a second or more. */
+  /** The number of calls that have been unanswered for a second or more. */
   readonly overdue: number;
-  /** The state of the calling service's circuit breaker. Null if that service has no breaker or no leader. */
+  /**
+   * The state of the calling service's circuit breaker. It is null if that service has no breaker
+   * or no leader.
+   */
   readonly breaker: AwaitedCalls['breaker'] | null;
 }
 
 export interface FlowsSeen {
-  /** The progress of each user-controlled client's latest operation, by client id. Absent if it has sent none. */
+  /**
+   * The progress of the latest operation of each user-controlled client, by client id. A client
+   * that has sent no operation has no entry.
+   */
   readonly trails: Readonly<Record<string, Trail>>;
   readonly links: readonly Link[];
   /**
-   * For each replica, the number of unfinished multi-step payments. Null if the replica is down or does not run such
-   * payments.
+   * For each replica, the number of unfinished multi-step payments. An item is null if the replica
+   * is down or does not run such payments.
    */
   readonly unfinished: readonly (number | null)[];
   /**
@@ -69,11 +84,19 @@ export interface FlowsSeen {
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];
   readonly pending: readonly ClientId[];
-  /** Counts the payments that finished after their client timed out: `ok` if they succeeded, `other` if not. */
+  /**
+   * The number of payments that finished after their client had timed out: `ok` counts those that
+   * succeeded, and `other` the rest.
+   */
   readonly endedLate: { readonly ok: number; readonly other: number };
-  /** Money debited but not yet credited. Null if the payments are not bank transfers, or a bank is down. */
+  /**
+   * The amount of money that has been debited but not yet credited. It is null if the payments are
+   * not bank transfers, or if a bank is down.
+   */
   readonly inFlight: number | null;
-  /** The part of `inFlight` that two-phase commit has only set aside. */
+  /**
+   * The part of `inFlight` that two-phase commit has only reserved, and not yet debited for good.
+   */
   readonly onHold: number;
 }
 
@@ -98,7 +121,9 @@ function trailOf(
     const call = table.calls[name]!;
     // Detect a declined call from its reply, because the callee's ledger does not record declines.
     const isRefused = hop.answer?.yes === false && call.of === undefined;
-    const open = flows.awaited(service, hop.service)?.calls.find((one) => one.call === hop.call);
+    const open = flows
+      .awaited(service, hop.service)
+      ?.calls.find((awaited) => awaited.call === hop.call);
     return {
       ...hop,
       name,
@@ -172,7 +197,8 @@ function inFlightOf(
         if (status === 'held' && amount < 0) held -= amount;
     }
   }
-  // Once the payee's bank has committed, the payer's hold covers that credit.
+  // Cap the amount on hold at the amount in flight. Once the payee's bank has committed, the money
+  // has arrived, even if the payer's bank still has it on hold.
   return { inFlight: sum, onHold: Math.min(held, Math.max(0, sum)) };
 }
 
@@ -191,13 +217,15 @@ export function flowsSeen(simulation: Simulation, flows: Flows, service: string)
   const links = all.filter(({ caller, callee }) => caller === service || callee === service);
   const callers = new Set(links.map(({ caller }) => caller));
   const asked = history.filter(
-    (one) =>
-      callers.has(one.service) && one.op.f === 'update' && read.tableOf(one.service, one.op.key),
+    (record) =>
+      callers.has(record.service) &&
+      record.op.f === 'update' &&
+      read.tableOf(record.service, record.op.key),
   );
   const late = asked.filter(({ outcome }) => outcome === 'unknown');
   const pending = late.filter(({ id }) => flows.inquiry(id)?.outcome === null);
   const latest = new Map(
-    asked.filter(({ byHand: isManual }) => isManual).map((one) => [one.client, one]),
+    asked.filter(({ byHand: isManual }) => isManual).map((record) => [record.client, record]),
   );
   const ends = late.flatMap(({ id, service: caller, op }) => {
     const table = read.tableOf(caller, op.key)!;
@@ -208,9 +236,11 @@ export function flowsSeen(simulation: Simulation, flows: Flows, service: string)
   const isTransfer = tablesAt(service).some(({ request }) => request === 'pay-to');
   return {
     trails: Object.fromEntries(
-      [...latest].map(([client, one]) => {
-        const earlier = pending.filter((other) => other.client === client && other !== one).length;
-        return [scenario.clients[client]!.id, { ...trailOf(flows, read, one), earlier }];
+      [...latest].map(([client, record]) => {
+        const earlier = pending.filter(
+          (other) => other.client === client && other !== record,
+        ).length;
+        return [scenario.clients[client]!.id, { ...trailOf(flows, read, record), earlier }];
       }),
     ),
     links,

@@ -1,3 +1,7 @@
+/**
+ * Counts the acknowledged updates to CRDTs that are missing from the replicas, or lost altogether.
+ */
+
 import { sum } from 'd3-array';
 import type { RequestedChange, Kind } from '../datatypes/record.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
@@ -14,10 +18,11 @@ type Join = NonNullable<Kind['join']>;
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'initialContent'>;
 
 /**
- * For each CRDT key, counts the acknowledged updates that replicas lack. `combine` turns the replicas' contents into a
- * single count, e.g. that of the replica that lacks the most.
+ * For each CRDT key, counts the acknowledged updates that the replicas lack. `combine` reduces the
+ * contents of the key's replicas to a single count, for example by taking the replica that lacks
+ * the most.
  */
-function lacking(
+function countMissingPerKey(
   simulation: RunSource,
   combine: (
     contents: readonly Content[],
@@ -37,7 +42,7 @@ function lacking(
       const { join, missing } = kindOf(key);
       if (!join || !missing || (part && !(part.service === service && part.has(key)))) return 0;
       const asked = history
-        .filter((one) => one.op.key === key && one.service === service)
+        .filter((record) => record.op.key === key && record.service === service)
         .flatMap(({ id, op, outcome, invokedAt: from, finishedAt: to }): RequestedChange[] =>
           op.f === 'update' ? [{ id, change: op.change, outcome, from, to }] : [],
         );
@@ -55,18 +60,22 @@ function lacking(
  * counted.
  */
 export const missingIn = (simulation: RunSource): number =>
-  sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
+  sum(countMissingPerKey(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 
 /** Counts the acknowledged CRDT updates that are lost because no replica has them. `part` selects the keys. */
 export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
   sum(
-    lacking(
+    countMissingPerKey(
       simulation,
       (held, join, missing) => (held.length === 0 ? 0 : missing(held.reduce(join))),
       part,
     ),
   );
 
+/**
+ * Returns the run's measures for a subset of keys. If the scenario has CRDTs, they include the
+ * number of lost CRDT updates.
+ */
 export const measuresIn = (
   simulation: RunSource & Pick<Simulation, 'now'>,
   measurer: Measurer,

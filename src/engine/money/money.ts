@@ -1,4 +1,12 @@
-/** Tracks where all the money is, by reconciling the banks' account entries with the payment coordinator's records. */
+/**
+ * Accounts for all the money in a scenario with several banks, to check that none is created or
+ * lost.
+ *
+ * It reads the balances and postings (debits and credits) from one replica of each bank, and the
+ * stage of each payment from the service that coordinates it. Money that was debited but not
+ * credited is in transit while its payment is unfinished. After that, it has either been paid to an
+ * outside party or been lost.
+ */
 import { greatest } from 'd3-array';
 import { KINDS } from '../datatypes/index.ts';
 import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
@@ -20,7 +28,7 @@ import { kindsOf } from '../scenario/built-in-kinds.ts';
 
 type Running = Pick<Simulation, 'scenario' | 'replicas'>;
 
-const SWITCHES: readonly string[] = [KINDS.payments, KINDS.saga, KINDS['two-phase']].map(
+const COORDINATOR_KINDS: readonly string[] = [KINDS.payments, KINDS.saga, KINDS['two-phase']].map(
   ({ name }) => name,
 );
 
@@ -29,13 +37,13 @@ function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): reado
   return Object.keys(service.initial).filter((key) => is(kindOf(key)));
 }
 
-/** The keys of a service that are bank accounts. */
+/** Returns the keys of a service that are bank accounts. */
 export const accountsAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name, unit }) => name === KINDS.account.name && !unit);
 const payersAt = (service: ServiceSettings): readonly Key[] =>
-  keysWhere(service, ({ name }) => SWITCHES.includes(name));
+  keysWhere(service, ({ name }) => COORDINATOR_KINDS.includes(name));
 
-interface Posted {
+interface PaymentPostings {
   /** True if the payer's account was debited, or the amount is on hold. */
   readonly taken: boolean;
   readonly given: boolean;
@@ -53,14 +61,20 @@ export interface Money {
   /** The total rupees in all accounts: now (`onAccounts`) and at the start of the run (`atFirst`). */
   readonly onAccounts: number;
   readonly atFirst: number;
-  /** Rupees that unfinished payments have debited but not yet credited. */
+  /** The amount, in rupees, that unfinished payments have debited but not yet credited. */
   readonly onTheWay: number;
-  /** Rupees debited by payments that credit no account in the scenario, such as card sales to shops. */
+  /**
+   * The amount, in rupees, that was debited by payments that credit no account in the scenario,
+   * such as card sales to shops.
+   */
   readonly paidOut: number;
-  /** Net change in the total amount of money since the start, in rupees. Negative if money was lost. */
+  /**
+   * The net change in the total amount of money since the start, in rupees. It is negative if money
+   * was lost.
+   */
   readonly made: number;
   readonly spentCredits: readonly SpentCredit[];
-  readonly posted: (payment: OperationId) => Posted;
+  readonly posted: (payment: OperationId) => PaymentPostings;
   readonly change: (account: Key) => number | undefined;
 }
 
@@ -72,7 +86,10 @@ export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
 const running = (replicas: readonly ReplicaView[], service: number): readonly ReplicaView[] =>
   onSurvivingBranch(replicas.filter((replica) => replica.service === service && replica.state));
 
-/** The service's replica with the highest applied log index; undefined if all its replicas are down. */
+/**
+ * Returns the service's replica with the highest applied log index, or undefined if all its
+ * replicas are down.
+ */
 function furthestReplica(
   replicas: readonly ReplicaView[],
   service: number,
@@ -91,11 +108,12 @@ function upToDateLeader(
   const source = furthestReplica(replicas, service);
   const most = source ? Math.max(1, lastAppliedOf(source)) : Infinity;
   return running(replicas, service).find(
-    (one) => one.protocol.facts(one.state!).role === 'leader' && lastAppliedOf(one) >= most,
+    (replica) =>
+      replica.protocol.facts(replica.state!).role === 'leader' && lastAppliedOf(replica) >= most,
   );
 }
 
-const counts = (take: Posting | undefined): boolean =>
+const isDoneOrHeld = (take: Posting | undefined): boolean =>
   take?.status === 'done' || take?.status === 'held';
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
@@ -113,7 +131,8 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // True if this kind of payment goes to an outside party, i.e. it credits no simulated account.
+      // Find out whether this kind of payment goes to an outside party, which means that it credits
+      // no simulated account.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);
@@ -171,8 +190,8 @@ export function moneyBy(
       }
     }
   }
-  const posted = (payment: OperationId): Posted => ({
-    taken: counts(postings.get(stepId(payment, 0))),
+  const posted = (payment: OperationId): PaymentPostings => ({
+    taken: isDoneOrHeld(postings.get(stepId(payment, 0))),
     given: postings.get(stepId(payment, 1))?.status === 'done',
     ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
   });
@@ -182,7 +201,7 @@ export function moneyBy(
   const owed = new Map<OperationId, number>();
   for (const posting of postings.values()) {
     const { id, amount, status } = posting;
-    if (amount < 0 ? counts(posting) : status === 'done')
+    if (amount < 0 ? isDoneOrHeld(posting) : status === 'done')
       owed.set(parentOperation(id), (owed.get(parentOperation(id)) ?? 0) - amount);
   }
   for (const [payment, rupees] of owed) away[destinationOf(payment)] += Math.max(0, rupees);
@@ -196,7 +215,8 @@ function paymentsAt(
   { protocol, state }: LedgerReplica,
   payers: readonly Key[],
 ): readonly Payment<SwitchStage>[] {
-  // A plain loop, since `flatMap` is several times slower and the UI calls this often.
+  // Use a plain loop, because `flatMap` is several times slower and the UI calls this function
+  // often.
   const all: Payment<SwitchStage>[] = [];
   for (const key of payers) all.push(...paymentsOf<SwitchStage>(protocol.held(state!, key)));
   return all;

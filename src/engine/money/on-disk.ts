@@ -4,7 +4,10 @@ import type { Key, OperationId } from '../model.ts';
 import type { DynamoRecord } from '../protocol/dynamo/types.ts';
 import type { RaftRecord } from '../protocol/raft/messages.ts';
 
-/** True if the replica's disk may hold the payment, whether or not it has been applied. */
+/**
+ * Returns true if the replica's disk may hold the payment, whether or not the payment has been
+ * applied.
+ */
 export function isOnDisk(replica: ReplicaView, key: Key, id: OperationId): boolean {
   const { protocol, state, journal } = replica;
   if (protocol.agreesBy === 'log') {

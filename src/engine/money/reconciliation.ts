@@ -1,4 +1,8 @@
-/** Finds payments whose reply to the client disagrees with the accounts, and by how much. */
+/**
+ * Reconciles the replies that clients received with the accounts. It finds each payment for which
+ * the two disagree, such as an acknowledged payment that was never debited, and the amount of the
+ * difference.
+ */
 import { sum } from 'd3-array';
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
@@ -10,19 +14,19 @@ import type { AccountBook, LedgerSource, PaymentMethod } from './balances.ts';
 const CONFLICT_KINDS = [
   'below-zero', // Several payments spent the same money.
   'forgotten', // The payment was acknowledged, but another write overwrote it, so the account was never debited.
-  'declined', // Acknowledged, then declined by the bank.
+  'declined', // The payment was acknowledged, but the bank declined it later.
   'waiting', // The payment was acknowledged to the client, but is not yet posted to the account.
   'untold', // The payment was debited, but the client never received an acknowledgement.
   'late', // The payment was settled, but in a later settlement batch than the one in which it was due.
 ] as const;
 type ConflictKind = (typeof CONFLICT_KINDS)[number];
 
-interface Paid {
+interface ConflictingPayment {
   readonly id: OperationId;
   readonly client: string;
   readonly site: string;
   readonly at: Micros;
-  /** Amount in rupees; negative for a deposit. */
+  /** The amount in rupees. It is negative for a deposit. */
   readonly amount: number;
 }
 
@@ -31,24 +35,27 @@ export interface Conflict {
   readonly way: PaymentMethod;
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
-  readonly payments: readonly Paid[];
+  readonly payments: readonly ConflictingPayment[];
   /** The rupees that this conflict adds to the difference between total acknowledged payments and total debits. */
   readonly rupees: number;
-  /** For an overdraft (kind `below-zero`): the balance before the payments that caused it. */
+  /** For an overdraft (kind `below-zero`), the balance before the payments that caused it. */
   readonly from?: number;
-  /** Set only for a conflict of kind `late`: the time at which the payment was finally settled. */
+  /** For a conflict of kind `late`, the time at which the payment was finally settled. */
   readonly paidAt?: Micros;
 }
 
 export interface Reconciliation {
   readonly conflicts: readonly Conflict[];
-  /** Total of the acknowledged payments, in rupees. */
+  /** The total of the acknowledged payments, in rupees. */
   readonly confirmed: number;
-  /** Total debits in rupees, excluding any amount by which an account was overdrawn. */
+  /** The total of the debits in rupees, excluding any amount by which an account was overdrawn. */
   readonly covered: number;
 }
 
-/** Grace period for batched payments: a payment is late if it waits longer than the batch interval plus this. */
+/**
+ * The grace period for batched payments. A payment is late if it waits longer than the batch
+ * interval plus this period.
+ */
 const BATCH_GRACE: Micros = 1_000_000;
 
 export function paymentAmountOf({ op }: OperationRecord): number {
@@ -61,22 +68,25 @@ type Discrepancy = Omit<Conflict, 'way' | 'key' | 'payments'> & {
 };
 
 function discrepancyOf(
-  one: OperationRecord,
+  payment: OperationRecord,
   { postings, mayStillBePosted, batchInterval = Infinity }: AccountBook,
 ): Discrepancy | null {
-  const { status, batch = 0 } = postings.get(one.id) ?? {};
-  const operations = [one];
-  const rupees = paymentAmountOf(one);
-  if (one.outcome !== 'ok')
+  const { status, batch = 0 } = postings.get(payment.id) ?? {};
+  const operations = [payment];
+  const rupees = paymentAmountOf(payment);
+  if (payment.outcome !== 'ok')
     return status === 'taken' ? { kind: 'untold', operations, rupees: -rupees } : null;
   if (status === 'refused') return { kind: 'declined', operations, rupees };
   if (status !== 'taken')
-    return { kind: mayStillBePosted(one.id) ? 'waiting' : 'forgotten', operations, rupees };
-  const isLate = batch - one.invokedAt > batchInterval + BATCH_GRACE;
+    return { kind: mayStillBePosted(payment.id) ? 'waiting' : 'forgotten', operations, rupees };
+  const isLate = batch - payment.invokedAt > batchInterval + BATCH_GRACE;
   return isLate ? { kind: 'late', operations, rupees: 0, paidAt: batch } : null;
 }
 
-/** The balance below which an account is overdrawn: 0, or its initial balance if that was negative. */
+/**
+ * Returns the balance below which an account is overdrawn. That is 0, or the initial balance if
+ * that was negative.
+ */
 const floorOf = (first: number): number => Math.min(0, first);
 
 function belowZero({ clientUpdates, postings, initialBalance }: AccountBook): Discrepancy | null {
@@ -84,7 +94,7 @@ function belowZero({ clientUpdates, postings, initialBalance }: AccountBook): Di
   const left = initialBalance - sum(taken.map(paymentAmountOf));
   const short = floorOf(initialBalance) - left;
   if (short <= 0) return null;
-  const lastOfEach = new Map(taken.map((one) => [one.replica, one]));
+  const lastOfEach = new Map(taken.map((payment) => [payment.replica, payment]));
   const knew = [...lastOfEach.values()].map(
     ({ seen }) => new Set(seen && ledgerOf(seen).entries.map(({ id }) => id)),
   );
@@ -103,12 +113,12 @@ export function reconcile(
   books: readonly AccountBook[] = booksIn(run),
 ): Reconciliation {
   const { clients, sites } = run.scenario;
-  const paid = (one: OperationRecord): Paid => ({
-    id: one.id,
-    client: clients[one.client]!.id,
-    site: sites[one.place]!.id,
-    at: one.invokedAt,
-    amount: paymentAmountOf(one),
+  const paid = (payment: OperationRecord): ConflictingPayment => ({
+    id: payment.id,
+    client: clients[payment.client]!.id,
+    site: sites[payment.place]!.id,
+    at: payment.invokedAt,
+    amount: paymentAmountOf(payment),
   });
   const conflicts = books.flatMap((book) =>
     [belowZero(book), ...book.clientUpdates.map((update) => discrepancyOf(update, book))]
@@ -136,7 +146,10 @@ export function reconcile(
 export const rupeesOf = (conflicts: readonly Conflict[]): number =>
   sum(conflicts.map(({ rupees }) => rupees));
 
-/** True if the payment terminal approved this sale offline, according to its reply. */
+/**
+ * Returns true if, according to its reply, the payment terminal approved this sale while it was
+ * offline.
+ */
 export const wasOffline = ({ id, reply }: OperationRecord): boolean =>
   paymentsOf({ data: null, is: reply?.is ?? [] }).some(
     (sale) => sale.id === id && sale.stage === 'offline',

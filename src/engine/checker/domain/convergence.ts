@@ -87,7 +87,8 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
     const lastAddEnd = acknowledged.reduce((last, { end }) => Math.max(last, end), -1);
     for (const divergence of findings.unexpected) found.push(divergence);
     for (const divergence of findings.staleReadBreaches(final)) {
-      if (marked.length > 0 || operations[divergence.read]!.call > lastAddEnd) found.push(divergence);
+      if (marked.length > 0 || operations[divergence.read]!.call > lastAddEnd)
+        found.push(divergence);
       else isUnsettled = true;
     }
     const asked = own.filter(({ f }) => f === 'read');

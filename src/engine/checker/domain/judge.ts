@@ -94,7 +94,11 @@ function judgeRecordedBookings(
     breaches += found.breaches;
     if (!found.first) continue;
     const { at, blame } = found.first;
-    firsts.push({ ...found.first, at: own[at]!.index, blame: blame.map((position) => own[position]!.index) });
+    firsts.push({
+      ...found.first,
+      at: own[at]!.index,
+      blame: blame.map((position) => own[position]!.index),
+    });
   }
   firsts.sort((a, b) => operations[a.at]!.end - operations[b.at]!.end);
   return { ...invariant(checked, firsts), breaches };

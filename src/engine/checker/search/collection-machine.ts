@@ -51,7 +51,8 @@ export class CollectionMachine<State> implements Machine {
           actionId,
           invokeIndex,
           completeIndex,
-          expiryIndex: completeIndex === Infinity ? specification.expiryIndex?.(operation) : completeIndex,
+          expiryIndex:
+            completeIndex === Infinity ? specification.expiryIndex?.(operation) : completeIndex,
         };
       });
   }

@@ -204,7 +204,9 @@ export function multiRegister(
   const steps = new Map(operations.map((operation) => [operation, stepsOf(operation, isNilSeen)]));
   const name = ({ key, value }: Step): string => JSON.stringify([key, value]);
   const returned = new Set(
-    [...steps.values()].flatMap((operationSteps) => operationSteps.filter(({ isReadStep }) => isReadStep).map(name)),
+    [...steps.values()].flatMap((operationSteps) =>
+      operationSteps.filter(({ isReadStep }) => isReadStep).map(name),
+    ),
   );
   const lastRead = new Map<string, number>();
   for (const [{ end }, operationSteps] of steps) {

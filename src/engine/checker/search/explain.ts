@@ -49,7 +49,8 @@ export function* explain(
   for (const answered of candidateResults(model, init, known, blamed)) {
     if (isSameRecordedValue(answered, blamed.answered)) continue;
     const other = { ...blamed, answered };
-    if (yield known.map((operation) => (operation === blamed ? other : operation))) fine.push(answered);
+    if (yield known.map((operation) => (operation === blamed ? other : operation)))
+      fine.push(answered);
   }
   return {
     operations: members.map(({ index }) => index),

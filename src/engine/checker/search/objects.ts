@@ -34,7 +34,11 @@ export type JudgedObject = readonly RecordedOperation[];
  * The models whose initial state (`init`) is used as a whole. For all other models, `init` has one
  * value per key.
  */
-const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
+const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set([
+  'bank',
+  'multi-register',
+  'rw-register',
+]);
 
 /** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
 export function objectsOf({ model, events }: RecordedHistory): readonly JudgedObject[] {

@@ -110,7 +110,9 @@ export class LinearizationSearch implements IncrementalSearch {
   get steps(): number {
     const { exploredCount, visited, machine } = this;
     return (
-      exploredCount + Math.floor(visited.comparisonCount / COMPARISONS_PER_STEP) + machine.memoryCost
+      exploredCount +
+      Math.floor(visited.comparisonCount / COMPARISONS_PER_STEP) +
+      machine.memoryCost
     );
   }
 

@@ -37,7 +37,8 @@ export function sourcesOf(model: RecordedModel, known: Operations): Links | null
     return refused ? { ...operation, type: 'info' } : operation;
   });
   const accesses = adjusted.map((operation) => accessesOf(model, operation));
-  if (accesses.every((ofOperation) => ofOperation !== null)) return sourcesOfValues(known, accesses);
+  if (accesses.every((ofOperation) => ofOperation !== null))
+    return sourcesOfValues(known, accesses);
   if (known.length > MAX_COLLECTION_OPERATIONS) return null;
   return adjusted.map((reader) =>
     adjusted.flatMap((other, at) =>

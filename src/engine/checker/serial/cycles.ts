@@ -75,7 +75,10 @@ export class Cycles {
       const found = this.cycleThrough(start, shape, shortest?.length ?? Infinity);
       const cycle = found && toSimpleCycle(found).map((link) => this.withPreferredKind(link));
       if (cycle && isWanted(cycle)) shortest = cycle;
-      if (shortest?.length === 2 || this.edgesVisited > (shortest ? enough : FIRST_CYCLE_BUDGET_FACTOR * enough))
+      if (
+        shortest?.length === 2 ||
+        this.edgesVisited > (shortest ? enough : FIRST_CYCLE_BUDGET_FACTOR * enough)
+      )
         break;
     }
     return shortest;

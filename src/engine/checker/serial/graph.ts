@@ -222,7 +222,9 @@ export class BuiltDependencyGraph {
     const low = new Int32Array(size);
     const onStack = new Uint8Array(size);
     const next = new Int32Array(size);
-    const [stack, path, cyclicComponents]: [number[], number[], number[][]] = [[], [], []];
+    const stack: number[] = [];
+    const path: number[] = [];
+    const cyclicComponents: number[][] = [];
     let count = 0;
     const enter = (state: number): void => {
       index[state] = low[state] = ++count;
@@ -257,7 +259,9 @@ export class BuiltDependencyGraph {
           rank[member >> 1] = found;
         }
         if (component.length === 1) continue;
-        cyclicComponents.push([...new Set(component.map((member) => member >> 1))].sort((a, b) => a - b));
+        cyclicComponents.push(
+          [...new Set(component.map((member) => member >> 1))].sort((a, b) => a - b),
+        );
       }
     }
     return { cyclicComponents: cyclicComponents.sort((a, b) => a[0]! - b[0]!), rank };

@@ -108,7 +108,9 @@ function forceReadAtomic(
     if (same) same.push(read);
     else byKey.set(read.key, [read]);
     if (last === NOBODY) continue;
-    const own = writes.get(read.key)?.find((sessionWrites) => sessionWrites.session === sessionOf[last]);
+    const own = writes
+      .get(read.key)
+      ?.find((sessionWrites) => sessionWrites.session === sessionOf[last]);
     const writer = own ? dependencies.lastWriter(own, positionInSession[last]! + 1) : NOBODY;
     if (writer !== NOBODY) force(writer, read);
   }
@@ -132,7 +134,10 @@ function forceCausal(
 ): void {
   for (const read of reads) {
     for (const sessionWrites of dependencies.writes.get(read.key) ?? []) {
-      const writer = dependencies.lastWriter(sessionWrites, order.clockEntry(read.reader, sessionWrites.session));
+      const writer = dependencies.lastWriter(
+        sessionWrites,
+        order.clockEntry(read.reader, sessionWrites.session),
+      );
       if (writer !== NOBODY) force(writer, read);
     }
   }

@@ -130,7 +130,9 @@ export function saturateEdges(
       const { reader, key, writer } = read;
       const all = writes.get(key) ?? [];
       const seen = all
-        .map((sessionWrites) => dependencies.lastWriter(sessionWrites, order.clockEntry(reader, sessionWrites.session)))
+        .map((sessionWrites) =>
+          dependencies.lastWriter(sessionWrites, order.clockEntry(reader, sessionWrites.session)),
+        )
         .filter((other) => other !== NOBODY && other !== writer);
       for (const other of foremost(seen, (a, b) => order.precedes(b, a))) {
         if (writer !== NOBODY && order.precedes(other, writer)) continue;
@@ -140,7 +142,8 @@ export function saturateEdges(
         .map((sessionWrites) => nextWriter(sessionWrites, writer, order))
         .filter((other) => other !== undefined && other !== reader) as number[];
       for (const other of foremost(next, (a, b) => order.precedes(a, b))) {
-        if (!order.precedes(reader, other)) forced.push(antiDependencyEdge(read, other, edges.length));
+        if (!order.precedes(reader, other))
+          forced.push(antiDependencyEdge(read, other, edges.length));
       }
     }
     if (forced.length === 0) return { edges };
@@ -157,7 +160,10 @@ function foremost(
   candidates: readonly number[],
   precedes: (a: number, b: number) => boolean,
 ): readonly number[] {
-  const first = candidates.reduce((best, candidate) => (precedes(candidate, best) ? candidate : best), candidates[0]!);
+  const first = candidates.reduce(
+    (best, candidate) => (precedes(candidate, best) ? candidate : best),
+    candidates[0]!,
+  );
   return candidates.filter((candidate) => !precedes(first, candidate));
 }
 
@@ -182,7 +188,11 @@ function nextWriter(
  * Builds the anti-dependency edge from a read to `next`, the write that overwrote the value that
  * was read.
  */
-function antiDependencyEdge({ reader, writer }: ExternalRead, next: number, edges: number): OrderEdge {
+function antiDependencyEdge(
+  { reader, writer }: ExternalRead,
+  next: number,
+  edges: number,
+): OrderEdge {
   const rests = writer === NOBODY ? {} : { rests: { from: writer, to: next, edges } };
   return { from: reader, to: next, why: 'overwrite', replaced: writer, ...rests };
 }

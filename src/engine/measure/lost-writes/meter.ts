@@ -297,7 +297,9 @@ export class LostWrites {
     const { state, protocol } = replicas[slot]!;
     const { ancestry } = this.holdings;
     if (!state || (ancestry.hasAppeared(id) && !this.retried.get(id))) return false;
-    const hinted = protocol.hintsFor(state).findLast((hint) => hint.version.value.id === id)?.version;
+    const hinted = protocol
+      .hintsFor(state)
+      .findLast((hint) => hint.version.value.id === id)?.version;
     const version = hinted ? this.attemptOf(hinted) : id;
     if (!ancestry.recordAppearance(version)) return false;
     this.recordNewVersion(hinted, version);
@@ -442,7 +444,8 @@ export class LostWrites {
   private missingFromNewest(service: string, key: Key): readonly VersionId[] {
     const { holdings } = this;
     const held = holdings.heldVersions(holdings.slotsOf({ service }), key);
-    if (held.every((version) => version === held[0]) || this.world.merges?.(service, key)) return NONE;
+    if (held.every((version) => version === held[0]) || this.world.merges?.(service, key))
+      return NONE;
     const newest = this.stamps.newestOf(held);
     const { ancestry, attempts } = holdings;
     const missing = new Set(

@@ -68,7 +68,9 @@ export function rolledBack(
   const replicas = selectReplicas(replicasOf(service, watched));
   for (const branch of new Set(replicas.map(branchOf))) {
     const on = replicas.filter((replica) => branchOf(replica) === branch);
-    const rejected = new Set(on.flatMap((replica) => replica.protocol.branches?.rejected?.(replica) ?? []));
+    const rejected = new Set(
+      on.flatMap((replica) => replica.protocol.branches?.rejected?.(replica) ?? []),
+    );
     for (const replica of on)
       for (const id of replica.protocol.branches?.operations(replica, 0) ?? [])
         if (!rejected.has(id)) surviving.add(id);

@@ -1,10 +1,16 @@
-/** What the confirmed payments and deposits have done to each account. Each call reads only the new requests. */
+/**
+ * Sums up how the clients' payments and deposits have changed each account. The sums are
+ * incremental: each call reads only the requests that are new.
+ */
 import { amountOf } from '../../model.ts';
 import { RequestCursor } from './cursor.ts';
 import { isSent } from './judge.ts';
 import type { JudgeSource } from './judge.ts';
 
-/** The bounds differ by the requests that timed out, which may or may not have taken effect. */
+/**
+ * The lowest and the highest possible value of an amount. The two differ if some requests timed
+ * out, because those may or may not have taken effect.
+ */
 export interface AmountRange {
   readonly least: number;
   readonly most: number;
@@ -14,7 +20,10 @@ const UNCHANGED: AmountRange = { least: 0, most: 0 };
 
 export class BalanceTally {
   private readonly cursor = new RequestCursor();
-  /** Null once something other than a payment or a deposit may have changed the account. */
+  /**
+   * The change of each account's balance, keyed by "service/key". An entry is null once something
+   * other than a payment or a deposit may have changed the account.
+   */
   private readonly changes = new Map<string, AmountRange | null>();
 
   changeOf(source: JudgeSource, service: string, key: string): AmountRange | null {

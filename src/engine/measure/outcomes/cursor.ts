@@ -1,14 +1,17 @@
 import type { OperationRecord } from '../../history/history.ts';
 import type { AnyRequest, RequestSource } from './judge.ts';
 
-/** Follows a run, and visits each request once, after it has settled. */
+/**
+ * Iterates over the requests of a run as the run proceeds. Each request is visited exactly once,
+ * after it has completed or has been skipped.
+ */
 export class RequestCursor {
   private invokedCount: number;
   private skippedCount = 0;
   /** The operations that were open at the last `advance`. */
   pendingOperations: readonly OperationRecord[] = [];
 
-  /** Skips the first `from` operations of the history. */
+  /** Creates a cursor that ignores the first `from` operations of the history. */
   constructor(from = 0) {
     this.invokedCount = from;
   }

@@ -1,4 +1,12 @@
-/** Decides the outcome of a request, from the history and the checkers' reports. */
+/**
+ * Decides the outcome of each request, such as correct, stale read, lost write or timed out. It
+ * combines the history with the findings of the checkers and meters; docs/measures.md defines the
+ * outcomes.
+ *
+ * A request gets its outcome when it "settles", that is, when it completes or is skipped. After
+ * that, the outcome changes only if a confirmed write is lost. A request is "due" at the time when
+ * its client wanted to send it, which is before its invocation if it had to wait in a queue.
+ */
 import { firstWhere } from '../../bisect.ts';
 import type { ByOperation } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
@@ -11,8 +19,10 @@ import type { SideOf } from './places.ts';
 import { INSTANT } from './types.ts';
 import type { JudgedRequest, RequestOutcome } from './types.ts';
 
+/** A request that was sent, or one that was skipped or is still queued. */
 export type AnyRequest = OperationRecord | UnsentRequest;
 
+/** The records of a run from which the outcomes of its requests are decided. */
 export interface RequestSource {
   readonly history: History;
   readonly log: RequestLog;
@@ -31,6 +41,7 @@ export interface RequestSource {
   >;
 }
 
+/** A time span in which the network was partitioned into the same sides. */
 export interface SplitSpan {
   readonly since: Micros;
   readonly until: Micros;
@@ -39,11 +50,17 @@ export interface SplitSpan {
 
 export interface JudgeSource extends RequestSource {
   readonly now: Micros;
-  /** True if the host was crashed or paused at any time from `from` to `to`. */
+  /** Returns true if the host was crashed or paused at any time between `from` and `to`. */
   readonly wasDown: (host: number, from: Micros, to: Micros) => boolean;
-  /** The partition that was in force at a moment, with all the time for which it had those sides. */
+  /**
+   * Returns the partition that was active at the given time, with the whole time span in which it
+   * had the same sides.
+   */
   readonly partitionAt: (at: Micros) => SplitSpan | undefined;
-  /** When the first fault window at or after a moment begins. It is infinite if there is none. */
+  /**
+   * Returns the start of the first fault window at or after the given time, or Infinity if there is
+   * none.
+   */
   readonly nextFaultAt: (at: Micros) => Micros;
 }
 
@@ -55,6 +72,10 @@ export const isAnomaly = (outcome: JudgedRequest['outcome']): boolean =>
 export const isAnswer = (outcome: JudgedRequest['outcome']): boolean =>
   outcome === 'correct' || outcome === 'agreed' || outcome === 'unchecked' || isAnomaly(outcome);
 
+/**
+ * Returns the time at which a request completed or, if it was never sent, the time at which it was
+ * due.
+ */
 export const settledAt = (request: AnyRequest): Micros =>
   isSent(request) ? request.finishedAt : request.dueAt;
 
@@ -62,9 +83,15 @@ export class RequestJudge {
   source: JudgeSource;
   readonly violations = new Map<OperationId, FoundViolation>();
   readonly losses = new Map<OperationId, LostWrite>();
-  /** For a version, the first violation that missed it for a reason other than replication lag. */
+  /**
+   * For each version, the first violation in which an operation missed that version for a reason
+   * other than replication lag.
+   */
   readonly firstViolationByVersion = new Map<VersionId, FoundViolation>();
-  /** By partition, side and kind of request. */
+  /**
+   * A cache for `waitedForRepair`. It says whether a side answered any request of a given kind
+   * during a partition, and is keyed by partition, service, side and kind (read or write).
+   */
   private readonly wasServed = new Map<string, boolean>();
   private readonly replicaLocations: ReadonlyMap<string, readonly { host: number; site: number }[]>;
 
@@ -77,11 +104,15 @@ export class RequestJudge {
     this.advance(source);
   }
 
-  /** Moves on to a later moment of the same run, whose reports must extend those read so far. */
+  /**
+   * Updates the judge to a later moment of the same run. The violations and lost writes in `source`
+   * must extend those that were read so far.
+   */
   advance(source: JudgeSource): void {
     this.source = source;
     const { foundViolations } = source.measurer;
-    // A violation blames the operation whose completion revealed it, so no operation is blamed twice.
+    // Read only the new violations. The size of the map is the number already read, because a
+    // violation blames the operation whose completion revealed it, so no operation is blamed twice.
     for (let at = this.violations.size; at < foundViolations.length; at++) {
       const violation = foundViolations.at(at)!;
       const { kind, missed } = violation.cause;
@@ -102,20 +133,24 @@ export class RequestJudge {
     return this.replicaLocations.get(service)![replica]!;
   }
 
-  /** When the request ended, or now if it is still open. */
+  /** Returns the time at which the request ended, or the current time if it is still open. */
   endOf(request: AnyRequest): Micros {
     return isSent(request) && request.outcome === null ? this.source.now : settledAt(request);
   }
 
   /**
-   * True if a request was due during a partition and ended only after it, on a side that answered none of its kind
-   * meanwhile. On any other side it was merely in flight.
+   * Returns true if a request was held up by a partition. That is the case if it was due during the
+   * partition and ended only after the repair, and its side answered no request of the same kind
+   * (read or write) during the partition. If its side did answer such requests, this request was
+   * merely in flight at the time of the repair.
    */
   waitedForRepair(request: AnyRequest): boolean {
     const { history, partitionAt } = this.source;
     const split = partitionAt(this.dueAt(request));
     if (!split || this.endOf(request) <= split.until) return false;
-    // A paused run's actions are an instant apart. Then only an answer from across the cut has waited.
+    // The request was due only an instant before the repair, as happens when the user acts on a
+    // paused run. In that case it counts as held up only if a replica on another side of the
+    // partition answered it.
     const isAcross = (replica: number): boolean => {
       const { site } = this.replicaOf({ ...request, replica });
       return split.sideOf(site) !== split.sideOf(request.place);
@@ -128,10 +163,10 @@ export class RequestJudge {
     if (!this.wasServed.has(kind)) {
       const indexAt = (time: Micros): number =>
         firstWhere(0, history.length, (at) => history.at(at)!.invokedAt >= time);
-      const isServed = (one: OperationRecord): boolean =>
-        isAnswer(this.outcomeWhenSettled(one)) &&
-        one.finishedAt <= split.until &&
-        kindOf(one) === kind;
+      const isServed = (record: OperationRecord): boolean =>
+        isAnswer(this.outcomeWhenSettled(record)) &&
+        record.finishedAt <= split.until &&
+        kindOf(record) === kind;
       let at = indexAt(split.since);
       let end = indexAt(split.until);
       while (at < end && !isServed(history.at(at)!)) at++;
@@ -140,18 +175,23 @@ export class RequestJudge {
     return !this.wasServed.get(kind);
   }
 
-  /** The outcome at the moment the request settled, or `timedOut` if it is open. Only the loss of a write can change it later. */
+  /**
+   * Returns the outcome that a request had when it settled, or `timedOut` if it is still open. Only
+   * the loss of a write can change the outcome later.
+   */
   outcomeWhenSettled(request: AnyRequest): RequestOutcome {
     if (!isSent(request)) return 'notSent';
     const { id, outcome, service, op } = request;
     const { measurer } = this.source;
     if (outcome === 'unknown' || outcome === null) return 'timedOut';
     if (measurer.staleness(id)) return 'staleRead';
-    // This includes a refusal of a write that somebody had already read.
+    // Check for a violation before checking for a refusal, because a refused write is an anomaly if
+    // somebody had already read its value.
     if (this.violations.has(id)) return 'otherAnomaly';
     if (outcome === 'failed') return 'refused';
     const lacked = measurer.lackedBy(id);
-    // A stale read was dealt with above, so this is an update that was made from a stale value.
+    // Stale reads were handled above, so an answer that lacks a write that is not lost belongs to
+    // an update that was made from a stale value.
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
     return measurer.world.merges?.(service, op.key) ? 'unchecked' : 'correct';
   }
@@ -162,15 +202,20 @@ export class RequestJudge {
     return isGone && !this.isLegallyOverwritten(request) ? 'lostWrite' : first;
   }
 
-  /** True for a blind write that lost to a concurrent blind write, which a single order may place after it. */
+  /**
+   * Returns true for a blind write (a write that reads nothing) that was overwritten by a
+   * concurrent blind write. That is no anomaly, because a linearization may place the winning write
+   * after it.
+   */
   isLegallyOverwritten(write: OperationRecord): boolean {
     const lost = this.losses.get(write.id);
     if (write.op.f !== 'write' || lost?.cause !== 'concurrent-lww') return false;
     const { history } = this.source;
     let winner = history.operation(lost.replacedBy);
-    // Read the winner as it was at the loss, so that the answer does not depend on when it is asked.
-    const hadEnded = (one: OperationRecord): boolean =>
-      one.outcome === 'ok' && one.finishedAt < lost.at;
+    // Use only what was known about the winning write at the time of the loss, so that the result
+    // does not depend on when this method is called.
+    const hadEnded = (record: OperationRecord): boolean =>
+      record.outcome === 'ok' && record.finishedAt < lost.at;
     while (winner && winner.op.f !== 'write')
       winner = hadEnded(winner) ? this.writeReadBy(winner) : undefined;
     if (!winner || this.violations.has(write.id)) return false;
@@ -192,22 +237,30 @@ export class RequestJudge {
     return isSent(request) && this.source.log.retried.get(request.id) === true;
   }
 
-  /** Identifies all the tries of a request that is retried. */
+  /**
+   * Returns the id of the first try of a retried request. All tries of the request share this id.
+   */
   firstTryOf(request: AnyRequest): OperationId | undefined {
     return isSent(request) ? this.source.firstTries.get(request.id) : undefined;
   }
 
-  /** The deadline runs from when the request was due. */
+  /**
+   * Returns the request's deadline, counted from the time at which it was due rather than from when
+   * it was sent.
+   */
   deadlineOf(request: AnyRequest): Micros {
     return request.deadline - (isSent(request) ? request.invokedAt - this.dueAt(request) : 0);
   }
 
-  /** For a request that is still waiting. */
+  /** Returns true if a request that is still waiting has passed its deadline. */
   isOverdue(request: AnyRequest): boolean {
     return this.source.now > this.deadlineOf(request);
   }
 
-  /** The write that shows best what is wrong with an answer. */
+  /**
+   * Returns the write that an answer should have reflected but did not. If there are several, it
+   * picks the best example to show.
+   */
   writeMissedBy(record: OperationRecord): OperationRecord | undefined {
     const { measurer, history } = this.source;
     const lacked = measurer.lackedBy(record.id);
@@ -219,14 +272,21 @@ export class RequestJudge {
     return version === undefined ? undefined : history.operation(version);
   }
 
-  /** The balance that an answer would show if it included the confirmed updates that it lacks. */
+  /**
+   * Returns the balance that an answer would show if it included the confirmed updates that it
+   * lacks.
+   */
   shouldBe({ id, op, outcome, seen, data }: OperationRecord): number | undefined {
     const change = this.source.measurer.lackedBy(id)?.balanceChange ?? null;
     const shown = (op.f === 'update' && outcome === 'ok' ? data : seen?.data) ?? null;
     return change === null || change === 0 || shown === null ? undefined : shown + change;
   }
 
-  /** How many of `losses` a live replica still holds. Only a rollback is known before the write is erased. */
+  /**
+   * Counts the writes in `losses` that a live replica still holds. That is possible only for
+   * rolled-back writes, because other losses are reported only after the write is erased
+   * everywhere.
+   */
   countAtRisk(losses: readonly LostWrite[]): number {
     if (!losses.some(({ cause }) => cause === 'rollback')) return 0;
     const held = this.source.measurer.writesAtRisk(losses);

@@ -1,4 +1,7 @@
-/** Keeps the request of each client that ended last. Each call reads only the new requests. */
+/**
+ * Tracks the most recently completed request of each client. It is incremental: each call reads
+ * only the requests that are new.
+ */
 import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
 import { RequestCursor } from './cursor.ts';
@@ -18,7 +21,10 @@ export class LastRequests {
   private readonly cursor = new RequestCursor();
   private readonly byClient: (OperationRecord | undefined)[] = [];
 
-  /** The result is indexed by client. Requests are judged anew each time, because a write can be lost later. */
+  /**
+   * Returns the last request of each client, indexed by client. The outcomes are computed again on
+   * every call, because a confirmed write can be lost later.
+   */
   read(judge: RequestJudge, includes: (request: AnyRequest) => boolean): (LastRequest | null)[] {
     this.cursor.advance(judge.source, (request) => {
       if (!isSent(request) || !includes(request)) return;

@@ -1,4 +1,8 @@
-/** Which requests belong to a window: those due in it, and later anomalies that its faults caused. */
+/**
+ * Decides which requests are counted in a window, a time span such as the duration of a fault.
+ * These are the requests that were due within the window, plus any later anomalies that the
+ * window's faults caused.
+ */
 import type { OperationRecord } from '../../history/history.ts';
 import { INITIAL } from '../../model.ts';
 import type { Micros } from '../../model.ts';
@@ -7,20 +11,33 @@ import { isAnomaly, isAnswer } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import type { WindowFault, OutcomeWindow } from './types.ts';
 
-const SEPARATING: readonly WindowFault[] = ['partition', 'cut', 'block', 'hold', 'crash', 'pause'];
+const SEPARATING_FAULTS: readonly WindowFault[] = [
+  'partition',
+  'cut',
+  'block',
+  'hold',
+  'crash',
+  'pause',
+];
 
-/** The faults that can be behind each cause. The other causes also occur in a healthy system. */
-const FAULTS_BEHIND: Partial<Record<CauseKind | LostWrite['cause'], readonly WindowFault[]>> = {
+/**
+ * For each cause of an anomaly, the faults that can produce it. The causes that are not listed also
+ * occur in a healthy system.
+ */
+const FAULTS_BY_CAUSE: Partial<Record<CauseKind | LostWrite['cause'], readonly WindowFault[]>> = {
   cut: ['partition', 'cut', 'block'],
   crash: ['crash'],
   skew: ['skew'],
-  'lost-hint': SEPARATING,
+  'lost-hint': SEPARATING_FAULTS,
 };
 
 export const isDueIn = ({ since, until }: OutcomeWindow, dueAt: Micros): boolean =>
   dueAt >= since && (until === null || dueAt < until);
 
-/** An answer that waited for a partition's repair is none during that partition. */
+/**
+ * Returns true if a request counts as answered in a window. A request that was answered only after
+ * a partition was repaired counts as unanswered in the window of that partition.
+ */
 export const isAnsweredIn = (
   judge: RequestJudge,
   window: OutcomeWindow,
@@ -29,12 +46,13 @@ export const isAnsweredIn = (
   isAnswer(judge.outcomeWhenSettled(request)) &&
   !(judge.endOf(request) >= (window.until ?? Infinity) && judge.waitedForRepair(request));
 
-const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BEHIND): boolean =>
-  FAULTS_BEHIND[cause]?.some((kind) => faults.includes(kind)) ?? false;
+const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BY_CAUSE): boolean =>
+  FAULTS_BY_CAUSE[cause]?.some((kind) => faults.includes(kind)) ?? false;
 
 /**
- * True if a write made before the repair is an ancestor of one of two versions but not of the other, judging by the
- * answers given before `knownAt`.
+ * Returns true if two versions diverged before the repair, that is, if a write from before the
+ * repair is an ancestor of one version but not of the other. Only the answers that were given
+ * before `knownAt` are used to trace the ancestry.
  */
 function divergedBefore(
   judge: RequestJudge,
@@ -54,7 +72,11 @@ function divergedBefore(
   return false;
 }
 
-/** A request that was due during a later fault belongs to that fault, so that no anomaly is counted for two. */
+/**
+ * Returns true if `dueAt` lies after the end of a fault window, and before the next fault. A
+ * request that was due during a later fault belongs to that fault, so that no anomaly is counted
+ * for two faults.
+ */
 const isAfterRepair = (
   judge: RequestJudge,
   window: OutcomeWindow,
@@ -65,7 +87,10 @@ const isAfterRepair = (
   dueAt >= window.until &&
   dueAt < judge.source.nextFaultAt(window.until);
 
-/** True if `record` was due after the repair, and its answer was wrong because of the window's faults. */
+/**
+ * Returns true if `record` was due after the repair, and its answer was wrong because of the
+ * window's faults.
+ */
 export function isLaterAnswer(
   judge: RequestJudge,
   window: OutcomeWindow,
@@ -95,7 +120,9 @@ export function isLaterAnswer(
   );
 }
 
-/** True if `write` was due after the repair, and was lost because of the window's faults. */
+/**
+ * Returns true if `write` was due after the repair, and was lost because of the window's faults.
+ */
 export function isLaterLoss(
   judge: RequestJudge,
   window: OutcomeWindow,

@@ -1,9 +1,12 @@
 import type { Availability } from '../measures.ts';
 
-/** The side of a partition that a site is on. */
+/** A function that returns the side of a partition that a site is on. */
 export type SideOf = (site: number) => number;
 
-/** Availability by the client's site, so that it can be summed by the sides of any partition. */
+/**
+ * Counts answered and finished requests for each client site, so that availability can be summed by
+ * the sides of any partition.
+ */
 export class PlaceCounts {
   private readonly counts = new Map<number, { answered: number; closed: number; down: number }>();
 
@@ -26,7 +29,7 @@ export class PlaceCounts {
     return sum;
   }
 
-  /** Omits sides without requests. */
+  /** Sums the counts for each side of a partition. Sides without requests are omitted. */
   bySide(sideOf: SideOf | undefined): Record<number, Availability> {
     const sides: Record<number, { answered: number; closed: number }> = {};
     for (const [place, { answered, closed }] of this.counts) {

@@ -1,4 +1,7 @@
-/** Availability and latency of now: of the requests that were due since the faults last changed, and ended lately. */
+/**
+ * Computes the current availability and latency for the live metrics. They are based on the
+ * requests that ended recently, among those that were due since the last fault or repair.
+ */
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import { settledAt } from './judge.ts';
@@ -8,20 +11,24 @@ import type { SecondsTally } from './seconds.ts';
 import { LEAST_FOR_SHARE } from './types.ts';
 import type { RecentCounts } from './types.ts';
 
-const NOW_SPAN: Micros = 5 * SECOND;
-/** The search for the latest requests of one kind ends here, because a run may have none of that kind. */
+const RECENT_DURATION: Micros = 5 * SECOND;
+/**
+ * How far back to search for the latest reads or the latest writes. The search needs a limit,
+ * because a run may have no request of that kind.
+ */
 const LONGEST_LOOK_BACK: Micros = 30 * SECOND;
 
 interface Span {
   readonly since: Micros;
   readonly until: Micros;
-  /** Counts all of it, and not only its end. */
+  /** If true, the requests of the whole span are counted, and not only the most recent. */
   readonly isWhole: boolean;
 }
 
 /**
- * The requests that ended in the five seconds before `until`, or the latest ten if those are more, and the overdue ones.
- * They are chosen by their end, since answers come before timeouts and would otherwise be too many.
+ * Returns the requests that ended in the five seconds before `until`, or the latest ten requests if
+ * that is more, plus all overdue requests. Requests are selected by when they ended, and not by
+ * when they were due. Answers arrive sooner than timeouts, and would otherwise be overrepresented.
  */
 function latestRequests(
   judge: RequestJudge,
@@ -30,7 +37,7 @@ function latestRequests(
   has: (request: AnyRequest) => boolean,
 ): AnyRequest[] {
   const found = tally.waiting.filter((request) => has(request) && judge.isOverdue(request));
-  let earliest = isWhole ? since : until - NOW_SPAN;
+  let earliest = isWhole ? since : until - RECENT_DURATION;
   for (let at = tally.lastDueBy(until); at >= 0; at--) {
     const request = tally.settled[at]!;
     const end = settledAt(request);
@@ -42,7 +49,10 @@ function latestRequests(
   return found;
 }
 
-/** Counts the latest of the requests that `belongs` accepts and that were due from `since` to `until`. */
+/**
+ * Counts the most recent requests among those that `belongs` accepts and that were due within
+ * `span`.
+ */
 export function countRecent(
   judge: RequestJudge,
   tally: SecondsTally,
@@ -53,7 +63,8 @@ export function countRecent(
   const has = (request: AnyRequest): boolean =>
     belongs(request) && judge.dueAt(request) >= since && judge.dueAt(request) <= until;
   const requests = latestRequests(judge, tally, span, has);
-  // Writes can be so rare that five seconds hold none. Without any, the search must still end soon.
+  // Sample reads and writes separately, because writes can be so rare that the last five seconds
+  // contain none. Limit how far back the search goes, in case there are none at all.
   const ofKind = (isRead: boolean) =>
     countSample(
       judge,

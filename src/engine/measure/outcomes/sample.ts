@@ -4,7 +4,10 @@ import { isAnomaly, isAnswer } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import type { AnswerCounts, SampleCounts } from './types.ts';
 
-/** Counts requests that have ended or are overdue. Like the theorem, availability leaves out a replica that is down. */
+/**
+ * Computes the availability and the median latency of requests that have ended or are overdue. As
+ * in the CAP theorem, availability leaves out the requests to a replica that is down.
+ */
 export function countSample(judge: RequestJudge, requests: readonly AnyRequest[]): SampleCounts {
   const latencies: Micros[] = [];
   let down = 0;
@@ -22,7 +25,10 @@ export function countSample(judge: RequestJudge, requests: readonly AnyRequest[]
   };
 }
 
-/** Counts the answers among `requests` by their outcome as of now, so a write that was lost since is an anomaly. */
+/**
+ * Counts the answers among `requests` by their current outcome. A write that was confirmed and
+ * later lost therefore counts as an anomaly.
+ */
 export function countAnswers(judge: RequestJudge, requests: readonly AnyRequest[]): AnswerCounts {
   const counts = { right: 0, agreed: 0, anomalous: 0 };
   for (const request of requests) {

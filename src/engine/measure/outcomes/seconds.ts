@@ -1,3 +1,9 @@
+/**
+ * Counts the outcomes of the requests in each second of a run, for the time line. Within a second,
+ * the requests are grouped by lane, that is, by their client's side of a partition. The summary of
+ * each second is cached, and is computed again only if that second has changed.
+ */
+
 import { firstWhere } from '../../bisect.ts';
 import { SECOND } from '../../model.ts';
 import type { ClientId, Micros } from '../../model.ts';
@@ -9,11 +15,15 @@ import type { CellMark, OutcomeCell, OutcomeSecond, RequestOutcome } from './typ
 
 interface SecondBucket {
   readonly requests: AnyRequest[];
-  /** Kept while nothing changes, so that the worker can tell by identity which seconds it has sent. */
+  /**
+   * The cached summary, or null if it must be computed again. The same object is reused while
+   * nothing changes, so that the worker can compare by identity to see which seconds it has already
+   * sent.
+   */
   summary: OutcomeSecond | null;
 }
 
-const ANOMALY_MARKS: Partial<Record<RequestOutcome, CellMark>> = {
+const MARK_BY_OUTCOME: Partial<Record<RequestOutcome, CellMark>> = {
   agreed: 'agreed',
   staleRead: 'wrong',
   otherAnomaly: 'violation',
@@ -29,7 +39,7 @@ function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): OutcomeCe
   for (const request of requests) {
     const outcome = judge.outcome(request);
     const mark =
-      ANOMALY_MARKS[outcome] ??
+      MARK_BY_OUTCOME[outcome] ??
       (isAnswer(outcome) && !judge.waitedForRepair(request) ? 'answered' : 'silent');
     marks[mark] = (marks[mark] ?? 0) + 1;
     if (outcome === 'refused') refusals++;
@@ -51,9 +61,12 @@ function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): OutcomeCe
   };
 }
 
-/** The requests that were due in each second of the run. Only a second that has changed is counted again. */
+/**
+ * Groups the requests by the second of the run in which they were due, and summarises each second.
+ * Only a second that has changed is counted again.
+ */
 export class SecondsTally {
-  /** All requests that have ended, in that order. */
+  /** All requests that have ended, in the order in which they ended. */
   readonly settled: AnyRequest[] = [];
   private readonly cursor = new RequestCursor();
   private readonly seconds = new Map<Micros, SecondBucket>();
@@ -61,18 +74,22 @@ export class SecondsTally {
   private lanesName = '';
   private hadOverdue = new Set<Micros>();
 
-  /** As of the latest `read`: the requests that have no outcome yet. */
+  /** The requests that had no outcome yet at the latest call of `read`. */
   waiting: readonly AnyRequest[] = [];
   latestDueAt: Micros | undefined;
   private longestWait: Micros = 0;
 
-  /** The position in `settled` of the last request that may have been due by `time`. */
+  /** Returns the index in `settled` of the last request that may have been due by `time`. */
   lastDueBy(time: Micros): number {
     const { settled, longestWait } = this;
     return firstWhere(0, settled.length, (at) => settledAt(settled[at]!) > time + longestWait) - 1;
   }
 
-  /** A second is split at each of the ascending `edges`, so that no part lies both inside and outside a fault. */
+  /**
+   * Returns a summary of each second of the run, in time order. `edges` lists the times of the
+   * faults and repairs in ascending order. A second is split at each of these times, so that no
+   * part lies both inside and outside a fault.
+   */
   read(
     judge: RequestJudge,
     has: (request: AnyRequest) => boolean,
@@ -128,7 +145,10 @@ export class SecondsTally {
   }
 }
 
-/** Not d3-array's `group`, which would bring all that any worker uses of that library into the first script. */
+/**
+ * Groups items by a numeric key. This does not use d3-array's `group`, because that import would
+ * pull everything that any worker uses from d3-array into the page's first script.
+ */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => number): Map<number, T[]> {
   const groups = new Map<number, T[]>();
   for (const item of items) {

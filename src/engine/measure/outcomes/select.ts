@@ -7,6 +7,9 @@ import type { OutcomeWindow, RequestFilter } from './types.ts';
 
 type Figure = RequestFilter['figure'];
 
+/**
+ * Returns true if `figure` is one of the counts of requests that are still waiting for an answer.
+ */
 export const isOfWaiting = (figure: Figure): boolean =>
   figure === 'waiting' || figure === 'overdue';
 
@@ -31,7 +34,11 @@ function isCounted(
   return figure === 'latency' ? isAnsweredIn(judge, window, request) : isOfOutcome;
 }
 
-/** The requests that one figure of a window counts. Each call reads only the requests and losses that are new. */
+/**
+ * Lists the requests that make up one count (`figure`) of a window, such as the stale reads during
+ * the latest fault. It is incremental: each call reads only the requests and lost writes that are
+ * new.
+ */
 export class RequestSelection {
   private readonly judge: RequestJudge;
   private readonly window: OutcomeWindow;
@@ -54,7 +61,10 @@ export class RequestSelection {
     this.lostWritesProcessed = judge.source.lostWrites.length;
   }
 
-  /** In the order in which they were due. Valid until the next call. */
+  /**
+   * Returns the selected requests, in the order in which they were due. The array is valid only
+   * until the next call.
+   */
   read(): readonly AnyRequest[] {
     const { judge, window, figure, settled, cursor } = this;
     const { history, lostWrites, queued } = judge.source;
@@ -69,7 +79,8 @@ export class RequestSelection {
         .sort(this.compare);
     }
     this.insert(added);
-    // The loss of a write moves it from one figure to another.
+    // When a write is lost, its outcome changes, so it may have to be added to this list or removed
+    // from it.
     while (this.lostWritesProcessed < lostWrites.length) {
       const write = history.operation(lostWrites[this.lostWritesProcessed++]!.version)!;
       const at = this.positionOf(write);
@@ -90,7 +101,10 @@ export class RequestSelection {
   private readonly compare = (a: AnyRequest, b: AnyRequest): number =>
     this.judge.dueAt(a) - this.judge.dueAt(b) || sendingOrder(a) - sendingOrder(b);
 
-  /** Requests settle nearly in order, so only the list's tail is sorted again. */
+  /**
+   * Inserts requests into the sorted list. Requests end in nearly the order in which they were due,
+   * so only the tail of the list is sorted again.
+   */
   private insert(added: AnyRequest[]): void {
     const [first] = added.sort(this.compare);
     if (!first) return;

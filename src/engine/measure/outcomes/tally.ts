@@ -1,4 +1,11 @@
-/** The running counts of one window. Each call reads only the requests and reports that are new. */
+/**
+ * Keeps the running counts of request outcomes for one window, a time span such as the whole run or
+ * one fault.
+ *
+ * The counts are incremental: each call reads only the requests and lost writes that are new. A
+ * request is counted when it completes or is skipped. If a confirmed write is lost later, it is
+ * moved from its earlier count to `lostWrite`.
+ */
 import type { OperationRecord } from '../../history/history.ts';
 import { SECOND } from '../../model.ts';
 import type { Micros, OperationId } from '../../model.ts';
@@ -15,7 +22,7 @@ import type { MedianLatencies, OutcomeVerdict, OutcomeWindow, Outcomes } from '.
 
 export class WindowTally {
   readonly places = new PlaceCounts();
-  /** The reads among the requests that availability counts. */
+  /** The availability counts of the reads alone. Reads to a replica that was down are left out. */
   readonly reads = new PlaceCounts();
   private readonly judge: RequestJudge;
   private readonly includesRequest: (request: AnyRequest) => boolean;
@@ -27,7 +34,10 @@ export class WindowTally {
   private lostWritesProcessed = 0;
   private retriedCount = 0;
   private repeats = 0;
-  /** The retried requests, by their first try, whose latest try counts against availability. */
+  /**
+   * The retried requests whose latest try counts as unanswered. Each is identified by the id of its
+   * first try.
+   */
   private readonly failedTries = new Set<OperationId | undefined>();
   // oxlint-disable-next-line no-unused-private-class-members -- It is read by destructuring.
   private foundAfter = 0;
@@ -48,7 +58,10 @@ export class WindowTally {
     this.includesRequest = includesRequest;
   }
 
-  /** `window` must be that of the previous call, except that it may have ended since. */
+  /**
+   * Returns the current counts. `window` must be the same as in the previous call, except that it
+   * may have ended since.
+   */
   read(window: OutcomeWindow, anomaliesOfRun = 0, sideOf?: SideOf): Omit<Outcomes, 'sides'> {
     const { judge, counts, places, latencies, exampleAnomaly, foundAfter } = this.advance(window);
     const { now, measurer, queued } = judge.source;
@@ -59,7 +72,8 @@ export class WindowTally {
     const bySide = places.bySide(sideOf);
     const hasWaitingSide = waiting.some((request) => sideOf && !(sideOf(request.place) in bySide));
     const repeats =
-      this.repeats + waiting.filter((one) => this.failedTries.has(judge.firstTryOf(one))).length;
+      this.repeats +
+      waiting.filter((request) => this.failedTries.has(judge.firstTryOf(request))).length;
     const atRisk = judge.countAtRisk(this.rolledBack);
     let known = 0;
     return {
@@ -96,7 +110,7 @@ export class WindowTally {
     return this.advance(window).counts.anomalies;
   }
 
-  /** As of the latest `read`. */
+  /** Returns the median latencies as of the latest call of `read`. */
   medians(): MedianLatencies {
     const { read, write } = this.latencies;
     return { read: read.quantile(0.5), write: write.quantile(0.5) };
@@ -117,7 +131,9 @@ export class WindowTally {
     const dueAt = judge.dueAt(request);
     const isDue = isDueIn(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
-      // A named window takes in no later anomalies, yet one of them may have shown its lost write.
+      // A window that a lesson or system has named does not count the anomalies after its end. Such
+      // an anomaly still makes its verdict "not linearizable", because it may have revealed a write
+      // that was lost in the window.
       if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
       if (!isDue && !isLaterAnswer(judge, window, request)) return;
       this.isNonLinearizable = true;
@@ -166,8 +182,10 @@ export class WindowTally {
   }
 
   /**
-   * Chooses the anomaly that captions quote, and prefers one that a checker has proved. Ties go to the user's latest
-   * request, or else to the earliest background request, so that the example does not change on every update.
+   * Keeps `record` as the example anomaly that captions quote, if it ranks higher than the current
+   * example. An anomaly that a checker has proved is preferred. Ties go to the user's latest
+   * request, or else to the earliest background request, so that the example does not change on
+   * every update.
    */
   private considerExampleAnomaly(record: OperationRecord, isLost: boolean): void {
     const cause = this.judge.violations.get(record.id)?.cause;
@@ -177,7 +195,9 @@ export class WindowTally {
       cause !== undefined &&
       this.judge.source.history.hasManualOperations &&
       this.judge.writeMissedBy(record)?.byHand === true;
-    // Each condition outranks those before it. A user who has caused a fault wants to see its effect rather than lag.
+    // Rank the anomaly by the last condition in this list that it meets. An anomaly that a fault
+    // caused ranks above ordinary lag, because a user who has injected a fault wants to see its
+    // effect.
     const rank = [
       true,
       cause !== undefined,

@@ -1,3 +1,9 @@
+/**
+ * The types for counting the outcomes of requests; docs/measures.md defines each outcome. Counts
+ * are made for a "window", a time span such as the whole run or one fault. A request belongs to a
+ * window by the time at which it was "due", that is, when its client wanted to send it.
+ */
+
 import type { OperationRecord } from '../../history/history.ts';
 import type { ClientId, Micros, Operation, OperationId } from '../../model.ts';
 import type { Availability, FoundViolation, LostWrite } from '../measures.ts';
@@ -5,8 +11,9 @@ import type { Availability, FoundViolation, LostWrite } from '../measures.ts';
 export const ANOMALY_OUTCOMES = ['staleRead', 'lostWrite', 'otherAnomaly'] as const;
 export const UNANSWERED_OUTCOMES = ['refused', 'timedOut', 'notSent'] as const;
 /**
- * An `agreed` answer lacks only writes that were already lost. It is not right, but it is not an anomaly either, because
- * each lost write was counted once.
+ * All outcomes that a request can have. `agreed` is an answer that lacks only writes that were
+ * already lost. Such an answer is not correct, but it does not count as an anomaly either, because
+ * each lost write has already been counted once.
  */
 export const REQUEST_OUTCOMES = [
   'correct',
@@ -17,7 +24,10 @@ export const REQUEST_OUTCOMES = [
 ] as const;
 export type RequestOutcome = (typeof REQUEST_OUTCOMES)[number];
 
-/** A `cut` leaves every site reachable, a `partition` does not. `block` and `hold` act on one direction. */
+/**
+ * The kinds of fault that a window can contain. A `cut` leaves every site reachable, whereas a
+ * `partition` does not. `block` and `hold` act on one direction between two hosts.
+ */
 export type WindowFault =
   | 'partition'
   | 'cut'
@@ -31,25 +41,34 @@ export type WindowFault =
   | 'disk'
   | 'skew';
 
-/** The requests that were due at or after `since` and before `until`. */
+/**
+ * A time span for counting outcomes. It contains the requests that were due at or after `since`,
+ * and before `until`.
+ */
 export interface OutcomeWindow {
-  /** `fault`: from a fault that hit a healthy system until all were repaired. `named`: by a system or a lesson. */
+  /**
+   * What the window covers. `run` is the whole run. `fault` lasts from a fault that hit a healthy
+   * system until all faults were repaired. `named` is a time span that a lesson or a system has
+   * chosen.
+   */
   readonly kind: 'run' | 'fault' | 'named';
   readonly since: Micros;
-  /** Null until the window has ended. */
+  /** The end of the window, or null if it has not ended yet. */
   readonly until: Micros | null;
   /** The kinds of fault in a `fault` window, in order of first appearance. */
   readonly faults: readonly WindowFault[];
   /**
-   * Set if the window leaves out an earlier part of one of those faults, and so must not be named after them. `crashed` is
-   * the one host whose crash began it.
+   * Set if a fault of a kind in `faults` was already active before the window began. The UI must
+   * then not label the window as if it covered that whole fault. If the window began with the crash
+   * of a single host, `crashed` is that host.
    */
   readonly partial?: { readonly crashed?: string };
 }
 
 /**
- * - `lostWrite`: a write is lost, and no answer has shown it yet.
- * - `noAnomaly`: the window has none, but the run has some outside it.
+ * The consistency verdict for a window. The less obvious values are:
+ * - `lostWrite`: a write is lost, but no answer has revealed the loss yet.
+ * - `noAnomaly`: the window has no anomaly, but the run has some outside the window.
  * - `unchecked`: no checker applies to any of the answers.
  */
 export type OutcomeVerdict =
@@ -60,92 +79,162 @@ export type OutcomeVerdict =
   | 'unchecked'
   | 'noAnswers';
 
-/** A request with its outcome, and the evidence if that is an anomaly. */
+/** A request with its outcome and, if the outcome is an anomaly, the evidence for it. */
 export interface JudgedRequest {
   readonly outcome: RequestOutcome | 'waiting';
   readonly client: ClientId;
   readonly dueAt: Micros;
   readonly op: Operation;
-  /** Null if the request was not sent, or is still queued. */
+  /**
+   * The request's record in the history. It is null if the request was not sent, or is still
+   * queued.
+   */
   readonly record: OperationRecord | null;
   readonly wasReplicaDown: boolean;
   readonly missedWrite?: OperationRecord;
-  /** For a stale or agreed answer about a balance: the balance that it would show with the writes that it lacks. */
+  /**
+   * The balance that the answer would show if it included the confirmed writes that it lacks. It is
+   * set only for such an answer about a balance.
+   */
   readonly shouldBe?: number;
-  /** Set for a lost write and for an overwritten one. `replacedBy` is the write that took its place. */
+  /**
+   * The details of the loss, if this request is a write that was lost or overwritten. `replacedBy`
+   * is the write that replaced it.
+   */
   readonly lostWrite?: LostWrite;
   readonly replacedBy?: OperationRecord;
   /** Set for a rolled-back write that a live replica still holds. */
   readonly isAtRisk?: true;
   readonly violation?: FoundViolation;
-  /** For a read that went backwards: the operations of its proof, among them the read that saw the newer value. */
+  /**
+   * For a read that returned an older value than an earlier read did, the operations that prove
+   * this. They include the read that saw the newer value.
+   */
   readonly witnesses?: readonly OperationRecord[];
 }
 
 export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> {
-  /** The sum of the nine outcomes. */
+  /** The total number of requests, which is the sum of the counts of all nine outcomes. */
   readonly requests: number;
-  /** `staleRead + lostWrite + otherAnomaly`. */
+  /** The number of anomalies, which is `staleRead + lostWrite + otherAnomaly`. */
   readonly anomalies: number;
-  /** Anomalies that the window's faults caused in requests due after its end. Included in the counts above. */
+  /**
+   * The number of anomalies that the window's faults caused in requests that were due after its
+   * end. They are included in the counts above.
+   */
   readonly later: number;
-  /** Blind writes that a concurrent write legally overwrote. Included in `correct`. */
+  /**
+   * The number of blind writes (writes that read nothing) that a concurrent write overwrote, which
+   * is no anomaly. They are included in `correct`.
+   */
   readonly overwritten: number;
-  /** Unanswered requests whose client's replica was down. Included in the outcomes, but not in availability. */
+  /**
+   * The number of unanswered requests whose client's replica was down. They are included in the
+   * counts of the outcomes, but not in availability.
+   */
   readonly down: number;
-  /** Queued and open requests, outside `requests`. `overdue` of them have waited beyond their client's deadline. */
+  /** The number of requests that are queued or still open. They are not included in `requests`. */
   readonly waiting: number;
+  /** The number of waiting requests that have passed their client's deadline. */
   readonly overdue: number;
-  /** Those of `lostWrite` that a live replica still holds. Absent if there are none. */
+  /**
+   * The number of writes counted in `lostWrite` that a live replica still holds. It is absent if
+   * there are none.
+   */
   readonly atRisk?: number;
 }
 
 export interface Outcomes<Side = unknown> extends OutcomeCounts {
   readonly window: OutcomeWindow;
   readonly verdict: OutcomeVerdict;
-  /** `closed` is `requests - down - later`. A request that waited for a partition's repair is not `answered` in it. */
+  /**
+   * The numbers of answered and finished requests. `closed` equals `requests - down - later`. A
+   * request that was answered only after a partition was repaired does not count as `answered` in
+   * that partition's window.
+   */
   readonly availability: Availability;
-  /** The same requests, counting only answers to a first try. Null unless one of them was retried. */
+  /**
+   * The same as `availability`, but counting a request as answered only if it needed no retry. It
+   * is null if no request was retried.
+   */
   readonly firstTry: Availability | null;
-  /** `availability` by the sides of the window's latest partition, if it has one. Omits sides without requests. */
+  /**
+   * The availability on each side of the window's latest partition, if the window has a partition.
+   * Sides without requests are omitted.
+   */
   readonly sides: readonly (Side & Availability & { readonly id: number })[];
-  /** Set while a side that `sides` omits has requests waiting. */
+  /**
+   * Set if a side is omitted from `sides` because none of its requests has finished, but some are
+   * still waiting.
+   */
   readonly hasWaitingSide?: true;
-  /** The unanswered tries in `availability` that were repeated under a new id. Absent if there are none. */
+  /**
+   * The number of unanswered requests in `availability` that the client tried again under a new id.
+   * It is absent if there are none.
+   */
   readonly repeats?: number;
-  /** The anomalies that came to light after the window's end. Absent if there are none. */
+  /**
+   * The number of the window's anomalies that were detected only after the window had ended. It is
+   * absent if there are none.
+   */
   readonly foundAfter?: number;
-  /** `availability` and `down` by the index of the client's site. */
+  /**
+   * The counts of `availability` and `down` for each site, indexed by the site of the request's
+   * client.
+   */
   readonly byPlace: readonly (Availability & { readonly down: number })[];
-  /** Of the answers, from when the request was due. */
+  /** The latency of the answered requests, measured from the time at which each request was due. */
   readonly latency: {
     readonly count: number;
     readonly p50: Micros | null;
     readonly p99: Micros | null;
   };
-  /** For each second of the run, the window's anomalies that were known by its end. The last equals `anomalies`. */
+  /**
+   * For each second of the run, the number of the window's anomalies that were known by the end of
+   * that second. The last item equals `anomalies`.
+   */
   readonly anomalySeries: readonly number[];
-  /** The anomaly to quote: the user's own payment, else the user's own read, else the first that a fault caused. */
+  /**
+   * The anomaly to show as an example. The user's own payment is preferred, then the user's own
+   * read, and then the first anomaly that a fault caused.
+   */
   readonly example: JudgedRequest | null;
 }
 
-/** Of the answered reads, and of all other answers. Null where there are none. */
+/**
+ * The median latency of the answered reads, and of all other answered requests. Each is null if
+ * there are no such requests.
+ */
 export type MedianLatencies = Readonly<Record<'read' | 'write', Micros | null>>;
 
-/** Actions on a paused run are 1 µs apart. The states between them, shorter than this, do not name a window. */
+/**
+ * A set of faults that lasts less than this long counts as momentary, and is ignored when a window
+ * is labelled. Such states arise between the user's actions on a paused run, which are recorded 1
+ * µs apart.
+ */
 export const INSTANT: Micros = 1000;
-/** Fewer requests than this are given as a count, and not as a share. */
+/** With fewer requests than this, a result is shown as a count instead of a percentage. */
 export const LEAST_FOR_SHARE = 10;
-/** The id of the time line's only lane before any partition. */
+/**
+ * The id of the time line's single lane, which holds all clients as long as there has been no
+ * partition.
+ */
 export const EVERYONE = -1;
 
-/** Of requests that have ended or are overdue. `closed` leaves out the `down` ones, and `p50` is the answers' latency. */
+/**
+ * The counts for a set of requests that have ended or are overdue. `down` counts the requests whose
+ * replica was down, which `closed` leaves out. `p50` is the median latency of the answers.
+ */
 export interface SampleCounts extends Availability {
   readonly down: number;
   readonly p50: Micros | null;
 }
 
-/** The answers that a checker has judged. Those from data that merges are in none of the counts. */
+/**
+ * The numbers of correct, agreed and anomalous answers. An agreed answer lacks only writes that
+ * were already lost. Answers that no checker covers, such as those from a CRDT, are in none of
+ * these counts.
+ */
 export interface AnswerCounts {
   readonly right: number;
   readonly agreed: number;
@@ -153,37 +242,58 @@ export interface AnswerCounts {
 }
 
 export interface RecentCounts extends SampleCounts {
-  /** Requests that are not overdue yet, and so are not counted. */
+  /**
+   * The number of requests that are still waiting but not overdue yet. They are left out of the
+   * other counts.
+   */
   readonly waiting: number;
   readonly reads: SampleCounts;
   readonly writes: SampleCounts;
 }
 
-/** What a request got. `wrong` is a stale read, and `violation` any other anomaly but a lost write. */
+/**
+ * The result of a request, as the time line shows it. `silent` means unanswered, `wrong` means a
+ * stale read, and `violation` means any anomaly other than a stale read or a lost write.
+ */
 export type CellMark = 'answered' | 'agreed' | 'silent' | 'wrong' | 'violation' | 'lost';
 
-/** The requests of one lane in an `OutcomeSecond`. */
+/**
+ * The counts for one lane of the time line during one `OutcomeSecond`. A lane holds the clients on
+ * one side of a partition.
+ */
 export interface OutcomeCell extends SampleCounts {
   readonly marks: Readonly<Partial<Record<CellMark, number>>>;
   /**
-   * This counts the unanswered (`silent`) requests that were refused rather than timed out. It is absent if there are
-   * none.
+   * The number of unanswered (`silent`) requests that were refused rather than timed out. It is
+   * absent if there are none.
    */
   readonly refusals?: number;
-  /** The clients whose requests the user made. */
+  /** The clients from which the user sent a request by hand during this second. */
   readonly own: readonly ClientId[];
-  /** The request to explain, unless all were right: the user's own, else the gravest. */
+  /**
+   * The request to explain to the user. The user's own request is preferred, and otherwise the
+   * request with the most severe outcome. It is absent if all requests were answered correctly.
+   */
   readonly example?: { readonly id: OperationId; readonly knownAt: Micros };
 }
 
-/** The requests that were due in one second, or in its part before or after a fault or repair. */
+/**
+ * The counts for the requests that were due in one second of the run. If a fault or a repair
+ * happens within a second, each part of that second has its own entry.
+ */
 export interface OutcomeSecond extends SampleCounts {
   readonly at: Micros;
-  /** By the lanes of the latest partition, also before and after it. */
+  /**
+   * The counts for each lane, by lane id. The lanes are always those of the latest partition, even
+   * for seconds before or after that partition.
+   */
   readonly lanes: Readonly<Record<number, OutcomeCell>>;
 }
 
-/** Selects the requests behind one figure of a window. */
+/**
+ * Selects the requests that make up one of a window's counts. `figure` names the count, and the
+ * other fields narrow down the selection.
+ */
 export interface RequestFilter {
   readonly figure:
     | RequestOutcome
