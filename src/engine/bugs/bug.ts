@@ -1,4 +1,7 @@
-/** An injected protocol bug, the property it violates, and the kind of random run that exposes it. */
+/**
+ * Describes a bug that can be injected into a protocol, the property that it violates, and the kind
+ * of random run that exposes it.
+ */
 import type { DynamoBug } from '../protocol/dynamo/types.ts';
 import type { LedgerBug, RaftBug } from '../protocol/raft/bugs.ts';
 import type { TendermintBug } from '../protocol/tendermint/state.ts';
@@ -8,21 +11,33 @@ import type { FaultWeights, Profile } from './profile.ts';
 export interface Bug {
   readonly name: RaftBug | LedgerBug | DynamoBug | TendermintBug;
   readonly protocol: string;
-  /** Name of a property that the bug violates; it may violate others too. */
+  /** The name of a property that the bug violates. The bug may violate other properties too. */
   readonly property: string;
-  /** The CRDT data type that a run must use for this bug to appear, if there is one. */
+  /**
+   * The data type, such as a CRDT, that a run must use for this bug to appear. Absent if the bug
+   * needs no particular type.
+   */
   readonly kind?: KeySettings['kind'];
   /** Constraints on the random runs that look for this bug. They never fix the seed or the fault schedule. */
   readonly profile: Profile;
 }
 
-/** `Profile` changes that help to expose an injected bug. The bug's protocol determines `modes`. */
+/**
+ * The fields of a `Profile` (the constraints on random runs) that a bug may override to make itself
+ * easier to find. `modes` is excluded, because the bug's protocol determines it.
+ */
 export type BugProfileOverrides = Omit<Partial<Profile>, 'modes'>;
 
-/** Disk latency (µs) high enough to make a crash between a reply and its sync likely. */
+/**
+ * A disk latency, in microseconds, that is high enough to make a crash between a reply and its disk
+ * sync likely.
+ */
 export const SLOW_DISK = 60_000;
 
-/** All fault weights set to 0. Spread this and enable only the faults needed. */
+/**
+ * Fault weights that disable every kind of fault. Spread this object, then enable only the faults
+ * that are needed.
+ */
 export const CALM = {
   cut: 0,
   crash: 0,

@@ -4,6 +4,7 @@ import { PAYMENT_BUG_CASES } from './raft/payment-bugs.ts';
 import { RAFT_BUG_CASES } from './raft/bugs.ts';
 import { TENDERMINT_BUG_CASES } from './tendermint/bugs.ts';
 
+/** Every bug that can be injected into a built-in protocol or data type. */
 export const BUGS: readonly Bug[] = [
   ...RAFT_BUG_CASES,
   ...PAYMENT_BUG_CASES,

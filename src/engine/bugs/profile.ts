@@ -1,4 +1,7 @@
-/** Profiles, which constrain the settings of randomly generated test runs. Fault timing is always random. */
+/**
+ * Defines profiles, which constrain the settings of randomly generated test runs. The timing of
+ * faults is always random.
+ */
 import type { Micros } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import { MODES } from '../protocol/modes.ts';
@@ -23,54 +26,79 @@ export type FaultKind =
   | 'delay'
   | 'disk';
 
+/** The constraints on a randomly generated test run. */
 export interface Profile {
   readonly modes: readonly Mode[];
-  /** Overrides the randomly drawn service settings. */
+  /** Service settings that replace the randomly drawn ones. */
   readonly service: Partial<Pick<ServiceSettings, 'read' | 'write' | 'quorum' | 'readRepair'>>;
   readonly raft: RaftScenarioSettings;
   readonly dynamo: DynamoScenarioSettings;
   readonly tendermint?: TendermintSettings;
   readonly custom?: { readonly source: string };
-  /** Overrides the default fault weights; 0 disables a fault kind. */
+  /** Fault weights that replace the default weights. A weight of 0 disables that kind of fault. */
   readonly weather: Partial<FaultWeights>;
-  /** Retries per client operation; 0 = none, null = random. */
+  /** The number of retries per client operation. If null, the number is drawn at random. */
   readonly retries: number | null;
-  /** Microseconds without a reply before a client resends; 0 = never, null = random. */
+  /**
+   * How long a client waits for a reply before it resends, in microseconds. If 0, clients never
+   * resend. If null, the time is drawn at random.
+   */
   readonly retryAfter: Micros | null;
-  /** Minimum microseconds between a client's requests; null = random. */
+  /**
+   * The minimum time between a client's requests, in microseconds. If null, the time is drawn at
+   * random.
+   */
   readonly gap: Micros | null;
   /** If true, clients overwrite and delete balances instead of making payments. If null, this is chosen at random. */
   readonly removes: boolean | null;
-  /** If true, uses mergeable data (a counter, a set and a text) instead of wallets. */
+  /** If true, the run uses CRDTs (a counter, a set and a text) instead of wallets. */
   readonly merging: boolean;
   /** If true, clients pay each other through an interbank service instead of from wallets. */
   readonly paying: boolean;
   /** If true, the hosts' clocks may be offset from each other when the run starts, and may drift. */
   readonly clocks: boolean;
-  /** Clock drift per site, in microseconds per second; null = random. */
+  /**
+   * The clock drift at each site, in microseconds per second. If null, the drifts are drawn at
+   * random.
+   */
   readonly drifts: readonly number[] | null;
-  /** Mean microseconds between Raft membership changes; 0 = never, null = random. */
+  /**
+   * The mean time between Raft membership changes, in microseconds. If 0, the membership never
+   * changes. If null, the time is drawn at random.
+   */
   readonly changes: Micros | null;
   /** If true, membership changes leave out at most one host at a time, as in a rolling replacement. */
   readonly rolling: boolean;
-  /** If not 0, repartitions the network after every election, and whenever this many µs pass with no election. */
+  /**
+   * If not 0, the network is partitioned anew after every election, and also whenever this many
+   * microseconds pass without an election.
+   */
   readonly nemesis: Micros;
   /** The number of mode switches in a random run. If null, the number is drawn at random. */
   readonly switches: number | null;
-  /** Number of individual messages to drop, hold or duplicate. */
+  /** The number of individual messages to drop, hold or duplicate. */
   readonly touches: number;
-  /** Mean microseconds between Raft leadership transfers; 0 = never. */
+  /**
+   * The mean time between Raft leadership transfers, in microseconds. If 0, there are no transfers.
+   */
   readonly transfers: Micros;
   /** The maximum disk latency in a random run, in microseconds. If null, the maximum is itself drawn at random. */
   readonly disk: Micros | null;
-  /** If set, each crash takes down one host, which restarts within this many µs. If null, crashes are fully random. */
+  /**
+   * If set, each crash takes down one host, which restarts within this many microseconds. If null,
+   * crashes are fully random.
+   */
   readonly downtime: Micros | null;
-  /** Number of sites, each with one replica; null = random. */
+  /** The number of sites, each of which has one replica. If null, the number is drawn at random. */
   readonly places: number | null;
-  /** Whether clients stop sending once faults are repaired, so new writes cannot hide a lost one. If null, random. */
+  /**
+   * If true, clients stop sending once the faults are repaired, so that new writes cannot hide a
+   * lost write. If null, this is chosen at random.
+   */
   readonly stops: boolean | null;
-  /** `calm` is the fault-free time at the start (µs). `pace` is the mean time between faults, or null for random. */
+  /** The length of the fault-free period at the start of the run, in microseconds. */
   readonly calm: Micros;
+  /** The mean time between faults, in microseconds. If null, the time is drawn at random. */
   readonly pace: Micros | null;
 }
 
@@ -92,7 +120,8 @@ export const DEFAULT_PROFILE: Profile = {
   rolling: false,
   nemesis: 0,
   switches: null,
-  // Off by default, so that existing seeds keep producing the same runs.
+  // Faults on individual messages and leadership transfers are off by default, so that existing
+  // seeds keep producing the same runs.
   touches: 0,
   transfers: 0,
   disk: null,

@@ -9,6 +9,7 @@ import { set } from './set/record.ts';
 import { textKind } from './text/record.ts';
 import { wallet } from './wallet/record.ts';
 
+/** The data types that a key can have, by the name that scenarios use. */
 export const KINDS = {
   wallet,
   counter,

@@ -13,6 +13,7 @@ import type {
 } from '../model.ts';
 import type { FlowTable } from './flow/table.ts';
 
+/** A key's content, formatted for display. */
 export type DisplayValue =
   | { readonly as: 'list'; readonly items: readonly string[] }
   /** Conflicting versions (siblings), one per item. `all` is the union of their elements. */
@@ -31,10 +32,14 @@ export interface ActionSpec {
 
 export interface ActField {
   readonly name: string;
-  /** The field's type. `place`: a zero-based character index in a text. `key`: another key of the same service. */
+  /**
+   * The field's type. A `place` is a zero-based character index in a text, and a `key` is another
+   * key of the same service.
+   */
   readonly is: 'text' | 'place' | 'count' | 'key';
 }
 
+/** Describes where, when and for whom a change is applied. */
 export interface ChangeContext {
   /**
    * The CRDT actor id for this change: a replica id or, under Raft, an id derived from the term. An actor must have
@@ -44,8 +49,9 @@ export interface ChangeContext {
   /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
   readonly replicaCount?: number;
   readonly id?: OperationId;
-  /** `client` is the client that made the request. `shown` is the content that it last saw for this key, if known. */
+  /** The client that made the request. */
   readonly client?: ClientId;
+  /** The content of this key that the client last saw, if it is known. */
   readonly shown?: Content;
   /** The time on the replica's own clock. Absent if the change is applied from a replicated log, such as Raft's. */
   readonly now?: Micros;
@@ -59,6 +65,7 @@ export interface ChangeContext {
 export interface ReachablePeers {
   readonly replica: ReplicaId;
   readonly replicaCount: number;
+  /** The other replicas that this replica can currently reach. */
   readonly heard: readonly ReplicaId[];
 }
 
@@ -73,12 +80,19 @@ interface KindOptions {
 export interface ModeSwitchContext {
   readonly replica: ReplicaId;
   readonly replicaCount: number;
-  /** Time of the consistency mode switch. Equal on all replicas, so it identifies the switch. */
+  /**
+   * The time of the consistency mode switch. It is equal on all replicas, so it identifies the
+   * switch.
+   */
   readonly since: Micros;
   /** After the switch, replicas either share a replicated `log` or apply changes independently (`versions`). */
   readonly to: AgreesBy;
 }
 
+/**
+ * A change that a client requested, with its outcome and the times at which the request started
+ * (`from`) and ended (`to`).
+ */
 export interface RequestedChange {
   readonly id: OperationId;
   readonly change: Change;
@@ -89,27 +103,38 @@ export interface RequestedChange {
 
 /** A request to another service. The result is delivered to the calling key as an action named `returned`. */
 export interface Call {
-  /** Idempotency key. It stays the same across retries, even from another replica. */
+  /**
+   * The call's idempotency key. It stays the same across retries, even if another replica sends the
+   * retry.
+   */
   readonly id: OperationId;
   readonly service: string;
   readonly key: Key;
   readonly change: Change;
-  /** The payment stage that makes this call. Timeout and backoff restart with each stage. */
+  /**
+   * The payment stage that makes this call. The timeout and the backoff restart with each stage.
+   */
   readonly stage: string;
-  /** Backoff delays between attempts. The last one is reused for any further attempts. */
+  /** The backoff delays between attempts. The last delay is reused for any further attempts. */
   readonly pauses: readonly Micros[];
   /** How long to wait before the first attempt of this call. */
   readonly delay?: Micros;
-  /** If true, skip the nearest replica at first, because it has not been answering. */
+  /**
+   * If true, the first attempt skips the nearest replica, because that replica has not been
+   * answering.
+   */
   readonly elsewhere?: boolean;
-  /** If no reply arrives within this time, the caller is told that the call went unanswered. */
+  /** The call's timeout. If no reply arrives within this time, the call ends as unanswered. */
   readonly patience?: Micros;
 }
 
-/** The operation id of one step of a payment, as seen by the bank that performs it. */
+/**
+ * Returns the operation id of one step of a payment, as seen by the bank that performs the step.
+ */
 export const stepId = (payment: OperationId, step: number): OperationId =>
   operationId(CALLERS + clientOf(payment), STEPS * ordinalOf(payment) + step);
 
+/** Returns the service part of an account address, which has the form `service:name`. */
 export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
 
 export type ChangeResult =
@@ -120,39 +145,59 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** The limit that blocked a change. Such an operation ends as `failed`, whereas lack of funds gives `declined`. */
+/**
+ * The limit that blocked a change. An operation that hits a limit ends as `failed`, whereas an
+ * operation that lacks funds ends as `declined`.
+ */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
 
 export const sizeLimit = (limit: number): Limited => ({ why: 'size-limit', limit });
 
-/** The result of a call to another service: accepted, declined or timed out. */
+/**
+ * The result of a call to another service: accepted (`yes`), declined (`no`) or timed out
+ * (`silent`).
+ */
 export type Returned = 'yes' | 'no' | 'silent';
 
+/**
+ * A data type that a key can have, such as a wallet, a counter or a set. It defines how requests
+ * change the key's content and, for a CRDT, how concurrent contents merge. The replication
+ * protocols use data types only through this interface.
+ */
 export interface Kind {
   readonly name: string;
   /** The unit of the key's value, if the scenario specifies one. An account or a ledger with no unit holds rupees. */
   readonly unit?: string;
   /**
-   * The operations that clients may request on this data type. If absent, they are `pay` and `add`. Add new ones only
-   * at the end, because share links refer to them by index.
+   * The actions that clients may request on this data type. If absent, they are `pay` and `add`.
+   * Add new actions only at the end, because share links refer to actions by index.
    */
   readonly acts?: readonly ActionSpec[];
   /** If set, clients may send only these kinds of change, and cannot overwrite the value. */
   readonly only?: readonly ('pay' | 'add')[];
   /** Adapts this data type to a scenario's options, by returning the `Kind` properties to override. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
-  /** Set if `change` needs the other replicas' last known contents to decide whether to accept a request. */
+  /**
+   * True if `change` needs the other replicas' last known contents to decide whether to accept a
+   * request.
+   */
   readonly needsOthers?: true;
   /**
    * Background maintenance that each replica performs on a CRDT once a second, such as passing unused spending rights
    * to its peers. Returns the new content, or null for no change.
    */
   readonly tend?: (content: Content, among: ReachablePeers) => Content | null;
-  /** Under escrow: what one replica may spend without asking the others. */
+  /**
+   * Returns how much one replica may spend without asking the others, for data types that use
+   * escrow.
+   */
   readonly shareOf?: (content: Content, at: ChangeContext) => number;
-  /** If set, changes are queued and applied in a batch each `every` µs. `first` returns the oldest queued one. */
+  /**
+   * If present, changes are queued and then applied in a batch at intervals of `every`
+   * microseconds. `first` returns the id of the oldest queued change.
+   */
   readonly batches?: {
     readonly every: Micros;
     readonly first: (content: Content) => OperationId | undefined;
@@ -167,8 +212,8 @@ export interface Kind {
   /** Explains why `change` was refused: returns the limit that it hit, or null for insufficient funds. */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
-   * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the
-   * scenario, the last write wins.
+   * Merges concurrent contents. The merge must be commutative, associative and idempotent. If it is
+   * absent, or the scenario does not enable it, the last write wins.
    */
   readonly join?: (a: Content, b: Content) => Content;
   /** Converts a CRDT's content when the consistency mode switches. If absent, the content is kept as is. */
@@ -177,7 +222,10 @@ export interface Kind {
   readonly siblings?: Siblings;
   /** A variant of this data type that resolves two concurrent versions by keeping the greater number. */
   readonly greatest?: Siblings;
-  /** Set if this CRDT accepts plain writes. Each write is merged in as an `add` and does not replace the content. */
+  /**
+   * True if this CRDT accepts plain writes. Each write is merged in as an `add` and does not
+   * replace the content.
+   */
   readonly mergesWrites?: true;
   /**
    * Measures how much acknowledged data is provably missing from `content`, given the requested changes (`asked`) and
@@ -189,64 +237,83 @@ export interface Kind {
     first: Content,
   ) => number;
   /**
-   * Looks up the stored result of operation `id`, or null if there is none yet. Defined only by data types that
-   * deduplicate operations themselves, which requires a replicated log.
+   * Returns the stored result of operation `id`, or null if there is none yet. Only data types that
+   * deduplicate operations themselves define this, and they require a replicated log.
    */
   readonly storedResult?: (
     content: Content,
     id: OperationId,
     change: Change,
   ) => ChangeResult | null;
-  /** Builds a change that cancels operation `id` before it arrives. Null if it has already arrived. */
+  /**
+   * Builds a change that cancels operation `id` before it arrives. Returns null if the operation
+   * has already arrived.
+   */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /** Returns the change to apply in place of `change` if the rate limit is exceeded. Null if `change` is exempt. */
+  /**
+   * Returns the change to apply in place of `change` when the rate limit is exceeded, or null if
+   * `change` is exempt from the limit.
+   */
   readonly decline?: (change: Change) => Change | null;
-  /** Lists the other services that `change` will call. Empty if its operation (`id`) has already started. */
+  /**
+   * Lists the other services that `change` will call. The list is empty if operation `id` has
+   * already started.
+   */
   readonly needs?: (
     content: Content,
     key: Key,
     change: Change,
     id: OperationId,
   ) => readonly string[];
-  /** The calls to other services that this key's pending requests are waiting for. */
+  /** Returns the calls to other services that this key's pending requests are waiting for. */
   readonly calls?: (content: Content, key: Key) => readonly Call[];
+  /**
+   * The bugs that can be injected into this data type, by name. Each bug overrides some of the
+   * type's properties.
+   */
   readonly mistakes?: Readonly<Record<string, Partial<Kind>>>;
   /** Formats the content for display. If absent, the content is shown as an amount in rupees. */
   readonly show?: (content: Content) => DisplayValue;
 }
 
-/** Uniquely identifies a change: its replica and that replica's sequence number. */
+/** The unique id of a change, which consists of its replica and that replica's sequence number. */
 export type ChangeTag = readonly [replica: ReplicaId, count: number];
 
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** Counts sorted by replica id. Ids can be sparse, since a Raft leader uses a new id in each term. */
+/**
+ * A count for each replica, sorted by replica id. The ids can be sparse, since a Raft leader uses a
+ * new id in each term.
+ */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>
-  counts.find(([one]) => one === replica)?.[1] ?? 0;
+  counts.find(([id]) => id === replica)?.[1] ?? 0;
 
 export const sumOf = (counts: Counts): number => counts.reduce((sum, [, count]) => sum + count, 0);
 
 function combined(a: Counts, b: Counts, combine: (a: number, b: number) => number): Counts {
   const counts = new Map(a);
   for (const [replica, count] of b) counts.set(replica, combine(counts.get(replica) ?? 0, count));
-  return [...counts].sort(([one], [other]) => one - other);
+  return [...counts].sort(([id], [otherId]) => id - otherId);
 }
 
 /** Merges two sets of per-replica counts by taking each maximum. Counts only grow, so the greater is the newer. */
 export const greater = (a: Counts, b: Counts): Counts =>
-  combined(a, b, (one, other) => Math.max(one, other));
+  combined(a, b, (count, other) => Math.max(count, other));
 
-export const sums = (a: Counts, b: Counts): Counts => combined(a, b, (one, other) => one + other);
+export const sums = (a: Counts, b: Counts): Counts => combined(a, b, (count, other) => count + other);
 
-/** The amount that a change subtracts: a payment, or a negative `add`. */
+/**
+ * Returns the amount that a change subtracts, which is nonzero for a payment or a negative `add`.
+ */
 export function takenBy(change: Change): number {
   if (change.kind === 'act') return 0;
   return change.kind === 'pay' ? change.amount : Math.max(0, -change.amount);
 }
 
+/** Returns the fields of `change` if it is the action called `name`, and null otherwise. */
 export const actionFieldsOf = (change: Change, name: string): ChangeFields | null =>
   change.kind === 'act' && change.name === name ? change.fields : null;
 

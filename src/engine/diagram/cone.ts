@@ -1,11 +1,11 @@
 /**
- * Finds an event's causal past and future (Lamport's happens-before, 1978). One pass per direction suffices, because
- * the kernel's event order respects causality.
+ * Finds an event's causal past and future (Lamport's happens-before relation, 1978). One pass over
+ * the messages suffices for each direction, because the kernel's event order respects causality.
  */
 import type { Endpoint } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 
-/** An event: its index in the global event order, and its time. */
+/** The position of an event: its index in the global event order, and its time. */
 export interface EventPosition {
   readonly eventIndex: number;
   readonly at: Micros;
@@ -25,10 +25,11 @@ export interface CausalHop {
  */
 export type Cone = ReadonlyMap<Endpoint, EventPosition>;
 
-export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: EventPosition): Cone {
-  const cone = new Map([[line, spot]]);
+/** Returns the causal past of the event at position `event` on the process `endpoint`. */
+export function pastOf(hops: readonly CausalHop[], endpoint: Endpoint, event: EventPosition): Cone {
+  const cone = new Map([[endpoint, event]]);
   const arrived = hops
-    .filter(({ delivered }) => delivered !== null && delivered.eventIndex <= spot.eventIndex)
+    .filter(({ delivered }) => delivered !== null && delivered.eventIndex <= event.eventIndex)
     .toSorted((a, b) => b.delivered!.eventIndex - a.delivered!.eventIndex);
   // Go from the latest delivery to the earliest, so that one pass follows every chain of messages backwards.
   for (const hop of arrived) {
@@ -39,8 +40,9 @@ export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: EventPo
   return cone;
 }
 
-export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: EventPosition): Cone {
-  const cone = new Map([[line, spot]]);
+/** Returns the causal future of the event at position `event` on the process `endpoint`. */
+export function futureOf(hops: readonly CausalHop[], endpoint: Endpoint, event: EventPosition): Cone {
+  const cone = new Map([[endpoint, event]]);
   for (const hop of hops.toSorted((a, b) => a.sent.eventIndex - b.sent.eventIndex)) {
     if (!hop.delivered || !inFuture(cone, hop)) continue;
     const known = cone.get(hop.to);
@@ -49,10 +51,13 @@ export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Event
   return cone;
 }
 
-/** True if the message could have influenced an event: it was delivered in that event's causal past (`cone`). */
+/**
+ * Returns true if the message could have influenced an event, because it was delivered in that
+ * event's causal past (`cone`).
+ */
 export const inPast = (cone: Cone, { to, delivered }: CausalHop): boolean =>
   delivered !== null && delivered.eventIndex <= (cone.get(to)?.eventIndex ?? -1);
 
-/** True if the message was sent within `cone`, the causal future of an event. */
+/** Returns true if the message was sent within `cone`, the causal future of an event. */
 export const inFuture = (cone: Cone, { from, sent }: CausalHop): boolean =>
   sent.eventIndex >= (cone.get(from)?.eventIndex ?? Infinity);

@@ -1,4 +1,7 @@
-/** What is known about the selected part of a diagram: its contents, its causes and its effects. */
+/**
+ * Computes the details of the message or request that the user has selected in a space-time
+ * diagram: its contents, its causes and its effects.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { beginningOf } from '../kernel/chains.ts';
 import type { ChainOrigin } from '../kernel/chains.ts';
@@ -46,7 +49,10 @@ export interface TracedMessage extends Pick<
   | 'status'
   | 'death'
 > {
-  /** Infinity while it is under way. */
+  /**
+   * When the message was delivered, rejected or lost. It is Infinity while the message is in
+   * flight.
+   */
   readonly endedAt: Micros;
 }
 
@@ -54,17 +60,27 @@ export interface MessageDetails {
   readonly kind: 'message';
   readonly message: TracedMessage;
   readonly payload: Payload;
-  /** The request, timer or boot that began the chain of messages leading to this one. Null if unknown. */
+  /**
+   * The request, timer or boot that began the chain of messages leading to this message. It is null
+   * if unknown.
+   */
   readonly origin: ChainOrigin | null;
-  /** The messages that caused this one, oldest first. `omittedCauseCount` counts older causes that are left out. */
+  /** The chain of messages that caused this message, oldest first. */
   readonly causes: readonly TracedMessage[];
+  /** The number of older causes that are left out of `causes`. */
   readonly omittedCauseCount: number;
-  /** The messages sent in response to this one's delivery. */
+  /** The messages that were sent in response to this message's delivery. */
   readonly effects: readonly TracedMessage[];
   readonly operations: readonly OperationRecord[];
-  /** For a call to another service: whether its caller had sent it before. */
+  /**
+   * True if this message is a call to another service that the caller has sent before. It is absent
+   * for messages that are not such calls.
+   */
   readonly isRepeatedCall?: boolean;
-  /** For the reply to a status check: what it tells the client about its payment. */
+  /**
+   * What the client learns about its payment from this message. It is present only for the reply to
+   * a status check.
+   */
   readonly status?: Pick<Trail, 'heard' | 'lateReply'>;
 }
 
@@ -72,7 +88,11 @@ export type PartDetails = (
   | MessageDetails
   | { readonly kind: 'request'; readonly record: OperationRecord }
 ) & {
-  /** By the id of a drawn message: whether it belongs to the part, or to its causal past or future. */
+  /**
+   * How each drawn message, by id, relates to the selected message or request: it is part of the
+   * selection (`own`), or lies in the selection's causal past or future. Unrelated messages have no
+   * entry.
+   */
   readonly related: Readonly<Record<number, 'own' | 'past' | 'future'>>;
 };
 
@@ -104,20 +124,24 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
   gossip: true,
 };
 
-function traced({ flight, endedAt }: LoggedMessage): TracedMessage {
+function toTracedMessage({ flight, endedAt }: LoggedMessage): TracedMessage {
   const { id, from, to, kind, messageClass, serves, sentAt, dueAt, status, death } = flight;
   return { id, from, to, kind, messageClass, serves, sentAt, dueAt, status, death, endedAt };
 }
 
-/** The known messages that caused this one, oldest first. */
+/** Returns the chain of logged messages that caused the given message, oldest first. */
 function chainTo({ messages }: Trace, { causedBy }: LoggedMessage): LoggedMessage[] {
   const chain: LoggedMessage[] = [];
-  for (let one = messages.get(causedBy ?? -1); one; one = messages.get(one.causedBy ?? -1))
-    chain.push(one);
+  for (let cause = messages.get(causedBy ?? -1); cause; cause = messages.get(cause.causedBy ?? -1))
+    chain.push(cause);
   return chain.toReversed();
 }
 
-/** Reads the caller's own note, as the event log does. The call may leave later, once the caller's disk has synced. */
+/**
+ * Returns true if a call to another service is a retry. The answer comes from the caller's `called`
+ * annotation, as in the event log. That annotation may be earlier than the message, because the
+ * call is sent only once the caller's disk has synced.
+ */
 function isRepeatedCall({ notes }: Trace, { from, sentAt }: Flight, { id }: Request): boolean {
   const attempts = notes.flatMap(({ slot, time, note: anyNote }) => {
     const note = anyNote as CallNote;
@@ -133,14 +157,18 @@ function statusIn({ simulation }: Trace, { serves, dueAt }: Flight, { reply }: R
   const content = contentInReply(reply);
   if (!content || op.f !== 'update') return {};
   const { storedResult } = kindsOf(simulation.scenario.services[service]!)(op.key);
-  // A client that has learned the outcome keeps the time at which it did.
+  // If the client has already learned the payment's outcome, report that earlier time instead of
+  // this reply's arrival time.
   const inquiry = simulation.flows?.inquiry(serves);
   const at = Math.min(dueAt, inquiry?.outcome ? inquiry.seen!.at : Infinity);
   const lateReply = storedResult?.(content, serves, op.change) ?? null;
   return { status: { heard: { stage: stageIn(content, serves), at }, lateReply } };
 }
 
-/** The details of a message that belongs to one step of a payment: a call to another service, or a status check. */
+/**
+ * Returns the extra details of a message that belongs to one step of a payment: a call to another
+ * service, or the reply to a status check.
+ */
 function stepDetailsOf(trace: Trace, flight: Flight, payload: Payload) {
   if ('client' in payload && flight.from >= 0)
     return { isRepeatedCall: isRepeatedCall(trace, flight, payload) };
@@ -152,7 +180,7 @@ export function messageDetailsOf(trace: Trace, message: LoggedMessage): MessageD
   const { simulation, messages } = trace;
   const { id, cause, serves, depth } = message.flight;
   const chain = chainTo(trace, message).slice(-MAX_LISTED);
-  const led = [...messages.values()].filter(({ causedBy }) => causedBy === id).slice(0, MAX_LISTED);
+  const effects = [...messages.values()].filter(({ causedBy }) => causedBy === id).slice(0, MAX_LISTED);
   // The cast is safe, because payloads come only from protocols and clients.
   const payload = message.flight.payload as Payload;
   const timers = [
@@ -165,18 +193,18 @@ export function messageDetailsOf(trace: Trace, message: LoggedMessage): MessageD
   const origin = beginningOf(cause, timers, simulation.replicas.length);
   const ids = new Set([
     ...(origin?.kind === 'attempt' ? [origin.id] : []),
-    ...[...chain, message, ...led].map(({ flight }) => flight.serves),
-    ...namedIn(payload),
+    ...[...chain, message, ...effects].map(({ flight }) => flight.serves),
+    ...operationIdsIn(payload),
   ]);
   return {
     kind: 'message',
-    message: traced(message),
+    message: toTracedMessage(message),
     payload,
     origin,
-    causes: chain.map(traced),
+    causes: chain.map(toTracedMessage),
     omittedCauseCount: depth - chain.length,
-    effects: led.map(traced),
-    operations: [...ids].flatMap((one) => (one === 0 ? [] : (simulation.operation(one) ?? []))),
+    effects: effects.map(toTracedMessage),
+    operations: [...ids].flatMap((operationId) => (operationId === 0 ? [] : (simulation.operation(operationId) ?? []))),
     ...stepDetailsOf(trace, message.flight, payload),
   };
 }
@@ -188,7 +216,11 @@ const hopOf = (message: LoggedMessage): CausalHop => ({
   delivered: reached(message) ? { eventIndex: message.endOrder, at: message.endedAt } : null,
 });
 
-/** The past is that of `first`'s sending, and the future that of `last`'s arrival. */
+/**
+ * Classifies each drawn message as one of the selected messages (`own`), or as part of their causal
+ * past or future. The past is measured from the sending of `first`, and the future from the arrival
+ * of the last message in `own`.
+ */
 function relatedTo(
   trace: Trace,
   diagram: Diagram,
@@ -213,7 +245,9 @@ function relatedTo(
   return related;
 }
 
-/** Null if the trace does not hold the part. */
+/**
+ * Returns the details of the selected message or request, or null if the trace does not contain it.
+ */
 export function detailsOf(
   trace: Trace,
   diagram: Diagram,
@@ -226,8 +260,8 @@ export function detailsOf(
   }
   const record = kind === 'request' && trace.requests.find((request) => request.id === id);
   if (!record) return null;
-  const own = diagram.messages.flatMap((one) =>
-    one.request === id ? (trace.messages.get(one.id) ?? []) : [],
+  const own = diagram.messages.flatMap((drawn) =>
+    drawn.request === id ? (trace.messages.get(drawn.id) ?? []) : [],
   );
   const answer = own.findLast(({ flight }) => flight.to < 0) ?? [];
   return {
@@ -237,8 +271,10 @@ export function detailsOf(
   };
 }
 
-/** The ids of the writes and other operations that a replica's message carries or refers to. */
-function namedIn(payload: Payload): readonly OperationId[] {
+/**
+ * Returns the ids of the writes and other operations that a replica's message carries or refers to.
+ */
+function operationIdsIn(payload: Payload): readonly OperationId[] {
   if ('version' in payload) return [payload.version.value.id];
   if ('proposal' in payload) return [payload.proposal.version?.value.id ?? 0];
   if ('versions' in payload) return payload.versions.map(({ value }) => value.id);

@@ -1,4 +1,12 @@
-/** Builds the space-time diagram of any run. */
+/**
+ * Builds the space-time diagram of a run, as plain data that the page lays out and draws.
+ *
+ * The work has three steps. `subjectOf` chooses the requests or the election to show. `traceOf`
+ * replays the relevant time spans and records their messages and replica changes. `DiagramBuilder`
+ * then selects the messages that are worth drawing, gives each client, replica or service a lane
+ * (its timeline), and adds marks (the labels on a lane) and faults. Messages that are not drawn are
+ * only counted.
+ */
 import type { Micros, OperationId } from '../model.ts';
 import { electionMarks, ignoredMarks, messageMarks, noteMarks } from './event-marks.ts';
 import { faultsOf, faultMarks } from './faults.ts';
@@ -21,6 +29,7 @@ class DiagramBuilder {
   private readonly trace: Trace;
   private readonly partyOf: PartyOf;
   private readonly replicas = new Map<Party, ReplicaMarks>();
+  /** For each message id, the drawn request that the message serves. */
   private readonly served: ReadonlyMap<number, OperationId>;
 
   constructor(trace: Trace) {
@@ -50,7 +59,7 @@ class DiagramBuilder {
       candidacies.flatMap(({ messages, isDrawn }) => (isDrawn ? messages : [])),
     );
     const arrows = [
-      ...drawn.map((one) => arrowOf(trace, partyOf, one, served.get(one.flight.id))),
+      ...drawn.map((message) => arrowOf(trace, partyOf, message, served.get(message.flight.id))),
       ...unsentIn(trace, partyOf),
     ];
     const events = [
@@ -77,7 +86,7 @@ class DiagramBuilder {
         to: parties.indexOf(arrow.to),
         endsAt: arrow.end === 'waiting' ? until : arrow.endsAt,
       }))
-      .filter((one) => one.from >= 0 && one.to >= 0 && one.sentAt <= until)
+      .filter((message) => message.from >= 0 && message.to >= 0 && message.sentAt <= until)
       .sort((a, b) => a.sentAt - b.sentAt);
     const marks = [...faultMarks(faults), ...this.marksOn(parties, events)];
     const isAnswered = requests.some(({ outcome }) => outcome === 'ok');
@@ -106,6 +115,10 @@ class DiagramBuilder {
     return [...this.replicas.values()].flatMap(({ marks }) => marks);
   }
 
+  /**
+   * Selects the messages to draw: those that matter to a request or an election, those that caused
+   * a mark, and those that the query asks for.
+   */
   private chosenOf(all: readonly LoggedMessage[], ofElections: readonly LoggedMessage[]) {
     const { trace } = this;
     const { shows, query } = trace;
@@ -120,6 +133,7 @@ class DiagramBuilder {
     return all.filter(isWanted).slice(0, MAX_MESSAGES + (query.keeps?.length ?? 0));
   }
 
+  /** Returns the clients, replicas and services that get a lane. */
   private takingPart(arrows: readonly Arrow[]): Party[] {
     const { simulation, requests, query } = this.trace;
     const [first] = requests;
@@ -127,7 +141,8 @@ class DiagramBuilder {
       first?.service ?? query.service,
       first?.op.key ?? query.key,
     );
-    // A scene is about all its replicas, and a refusal about those that could not be asked.
+    // Include every replica of the key if the query gives a time range, or if no request succeeded.
+    // In the second case, the replicas that could not be reached are what explains the failure.
     const isAboutAll =
       query.from !== undefined || requests.every(({ outcome }) => outcome !== 'ok');
     return [
@@ -149,7 +164,11 @@ class DiagramBuilder {
     return Math.min(until, Math.max(from, ...times));
   }
 
-  /** A replica shows its value where it is asked and where it answers with it, and its log where it stands or votes. */
+  /**
+   * Adds the marks that go with a message. A replica's value is shown when the replica receives a
+   * client's request and when it answers with that value. Its log is shown when it asks for votes
+   * or casts a vote.
+   */
   private markAnswer({ flight, endedAt }: LoggedMessage): void {
     const { requests, shows, simulation } = this.trace;
     const { id, from, to, kind, sentAt, messageClass, status } = flight;
@@ -157,7 +176,8 @@ class DiagramBuilder {
     if (messageClass === 'vote' && shows.has('logs')) sender?.markLog(sentAt);
     const { op, reply } = requests.find((request) => request.id === this.served.get(id)) ?? {};
     if (!op || this.partyOf(Math.max(from, to)).kind === 'service') return;
-    // A coordinator answers with the newest of several values, which need not be its own.
+    // Check whether the reply carries the sender's own value. A coordinator answers with the newest
+    // of several replicas' values, which need not be its own.
     const isOwnValue =
       to < 0 && op.f === 'read' && reply?.answeredBy.join() === `${simulation.replicas[from]!.id}`;
     const isLeadersValue = kind === 'forward-reply' && op.f === 'read' && reply?.outcome === 'ok';
@@ -172,7 +192,7 @@ class DiagramBuilder {
       lane: parties.indexOf(party),
     }));
     const values = marks.filter((mark) => mark.is === 'value');
-    // Messages that leave together are named once.
+    // Remove duplicate marks, so that messages that are sent together get a single label.
     return [...new Map(marks.map((mark) => [JSON.stringify(mark), mark])).values()].map((mark) =>
       mark.is === 'stored'
         ? { ...mark, value: values.find(({ version }) => version === mark.request) ?? null }

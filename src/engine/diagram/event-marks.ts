@@ -1,4 +1,7 @@
-/** Marks what a replica did, as its messages and notes tell it. */
+/**
+ * Creates the marks (labels on a replica's timeline in a space-time diagram) that show what each
+ * replica did. They are derived from the replica's messages and protocol annotations.
+ */
 import type { HeldVersion, Micros, OperationId, ReplicaId, Reply, Request } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
@@ -11,8 +14,11 @@ import type { LoggedMessage } from './run-log.ts';
 import type { Trace } from './trace.ts';
 import type { MarkContent } from './types.ts';
 
-/** The built-in protocols' messages that their colour and direction do not explain. */
-const NAMED = /^(paxos-(prepare|propose|commit)|read-repair|handoff|merkle-versions)$/;
+/**
+ * Matches the built-in protocols' message kinds that need a text label, because an arrow's colour
+ * and direction do not explain them.
+ */
+const LABELLED_KINDS = /^(paxos-(prepare|propose|commit)|read-repair|handoff|merkle-versions)$/;
 
 const markAt = (party: Party, at: Micros, content: MarkContent): PartyMark => ({
   ...content,
@@ -20,13 +26,17 @@ const markAt = (party: Party, at: Micros, content: MarkContent): PartyMark => ({
   at,
 });
 
+/**
+ * Returns the marks that label drawn messages: calls between services, declined calls, failures to
+ * reach a quorum, and special kinds of message.
+ */
 export function messageMarks(partyOf: PartyOf, drawn: readonly LoggedMessage[]) {
   return drawn.flatMap(({ flight, endedAt }): PartyMark | PartyMark[] => {
     const { from, to, kind, sentAt, payload, status } = flight;
     const { id = 0, reply } = payload as { readonly id?: OperationId; readonly reply?: Reply };
     if (kind === 'request' && from >= 0) {
       const first = drawn.find(
-        (one) => one.flight.kind === kind && (one.flight.payload as Request).id === id,
+        (other) => other.flight.kind === kind && (other.flight.payload as Request).id === id,
       );
       const content = {
         is: 'call',
@@ -34,7 +44,8 @@ export function messageMarks(partyOf: PartyOf, drawn: readonly LoggedMessage[]) 
         call: id,
         isRetry: first!.flight.id !== flight.id,
       } as const;
-      // A call that did not arrive is named where it left.
+      // Label a delivered call at its receiver. Label an undelivered call at its sender, unless it
+      // is a retry.
       return status === 'delivered'
         ? markAt(partyOf(to), endedAt, content)
         : content.isRetry
@@ -49,14 +60,17 @@ export function messageMarks(partyOf: PartyOf, drawn: readonly LoggedMessage[]) 
         gathered: reply.gathered,
         lacksLeader: reply.why === 'no-leader',
       });
-    const isNamed = NAMED.test(kind) || ('json' in (payload as object) && !isReply(flight));
+    const isNamed = LABELLED_KINDS.test(kind) || ('json' in (payload as object) && !isReply(flight));
     return isNamed && partyOf(from).kind === 'replica'
       ? markAt(partyOf(from), sentAt, { is: 'sends', kind: typeOfMessage(flight) })
       : [];
   });
 }
 
-/** Copies that arrive and lose, by last write wins, to the version that is there. */
+/**
+ * Returns a mark for each replicated write that arrived but was ignored, because it lost to the
+ * replica's current version under last-write-wins.
+ */
 export function ignoredMarks(trace: Trace, partyOf: PartyOf, drawn: readonly LoggedMessage[]) {
   const { changes, simulation, writeOf } = trace;
   return drawn.flatMap(({ flight: { kind, status, payload, to }, endedAt }) => {
@@ -72,6 +86,10 @@ export function ignoredMarks(trace: Trace, partyOf: PartyOf, drawn: readonly Log
   });
 }
 
+/**
+ * Returns the marks for protocol annotations: refused log entries, stored hints, leadership
+ * transfers and membership changes.
+ */
 export function noteMarks({ notes, requests, shows }: Trace, partyOf: PartyOf): PartyMark[] {
   const isDrawn = (version: OperationId): boolean => requests.some(({ id }) => id === version);
   return notes.flatMap(({ time, slot, note: any }) => {
@@ -90,6 +108,10 @@ export function noteMarks({ notes, requests, shows }: Trace, partyOf: PartyOf): 
   });
 }
 
+/**
+ * Returns the marks for elections: each drawn candidacy, the votes that it was refused, and a count
+ * of each replica's failed candidacies that are not drawn.
+ */
 export function electionMarks(trace: Trace, partyOf: PartyOf, all: readonly Candidacy[]) {
   const { notes, changes, shows } = trace;
   const termAt = (slot: number, time: Micros): number =>
@@ -109,12 +131,12 @@ export function electionMarks(trace: Trace, partyOf: PartyOf, all: readonly Cand
     });
     return [markAt(partyOf(ask.from), ask.sentAt, { is: 'stands', term, isPreVote }), ...refusals];
   });
-  // A replica that refuses again for the same reason has said it.
+  // If a replica refuses its vote several times for the same reason, mark only the first refusal.
   const marks = noted.filter(
     (mark, at) =>
       mark.is !== 'refuses' ||
       noted.findIndex(
-        (one) => one.is === 'refuses' && one.party === mark.party && one.why === mark.why,
+        (other) => other.is === 'refuses' && other.party === mark.party && other.why === mark.why,
       ) === at,
   );
   if (!shows.has('defeats')) return marks;

@@ -1,4 +1,7 @@
-/** The faults that were in force in a diagram, each on its lane or between two. */
+/**
+ * Finds the faults that were active during a space-time diagram, and assigns each to a lane (the
+ * timeline of a client, replica or service) or to the gap between two lanes.
+ */
 import { spansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
@@ -15,10 +18,10 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
     if (since > until || end <= from) return;
     const span = { from: Math.max(from, since), until: end > until ? null : end };
     const at = faults.findIndex(
-      (one) =>
-        one.kind === fault.kind &&
-        one.lane === fault.lane &&
-        (one.until === since || (one.from === span.from && one.until === span.until)),
+      (other) =>
+        other.kind === fault.kind &&
+        other.lane === fault.lane &&
+        (other.until === since || (other.from === span.from && other.until === span.until)),
     );
     const peers = fault.peers && [...(faults[at]?.peers ?? []), ...fault.peers];
     if (at < 0) faults.push({ ...fault, ...span });
@@ -28,7 +31,9 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
   const splits = new Set(timeline.faultChangeTimes.flatMap((at) => timeline.partitionAt(at) ?? []));
   for (const { since, until: end, sideOf } of splits) {
     const sides = parties.flatMap(({ kind, site }) => (kind === 'client' ? [] : sideOf(site)));
-    // A client stands at the edge whatever its side, so a line beside it is true only if it is cut off from all.
+    // A client's lane is at the edge of the diagram, whichever side of the partition the client is
+    // on. So draw a partition line next to a client only if the client is cut off from every
+    // server, or the query asks for `sides`.
     const counts = ({ kind, site }: Party) =>
       kind !== 'client' || trace.shows.has('sides') || !sides.includes(sideOf(site));
     parties.slice(1).forEach((next, lane) => {
@@ -51,7 +56,8 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
           span.since <= since &&
           since < span.until,
       );
-    // A service's lane has a fault once all its replicas have it.
+    // A lane that represents a whole service shows a fault only once all of the service's replicas
+    // have that fault.
     const lane = parties.findIndex(
       (party) => hostsOf(party).includes(host) && hostsOf(party).every(isHit),
     );
@@ -81,7 +87,9 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
   return faults.sort((a, b) => a.from - b.from);
 }
 
-/** A lane's fault is named where it begins, and a restart where it ends a crash. */
+/**
+ * Returns a mark at the start of each fault on a lane, and a restart mark at the end of each crash.
+ */
 export const faultMarks = (faults: readonly DiagramFault[]): DiagramMark[] =>
   faults.flatMap((fault): DiagramMark[] => {
     const { kind, lane, from, until } = fault;

@@ -1,4 +1,4 @@
-/** This folder's part of ../internal.ts. */
+/** The exports of this folder that ../internal.ts re-exports to the rest of the app. */
 export type { MessageDetails, PartDetails, TracedMessage } from './details.ts';
 export { diagramOf } from './diagram.ts';
 export { replayOf } from './recording.ts';

@@ -1,21 +1,34 @@
-/** Gives each party a lane, and puts the lanes in order. */
+/**
+ * Decides which clients, replicas and services share a lane (one timeline in a space-time diagram),
+ * and puts the lanes in order.
+ */
 import type { Endpoint, Slot } from '../kernel/ports.ts';
 import type { ReplicaId } from '../model.ts';
 import { majorityOf } from '../quorum.ts';
 import type { Trace } from './trace.ts';
 import type { DiagramLane, Standing } from './types.ts';
 
-/** A lane before it has a position. */
+/**
+ * A participant in the diagram: a client, a replica or a whole service. It becomes a lane once it
+ * has been given a position.
+ */
 export interface Party extends Pick<DiagramLane, 'id' | 'kind'> {
-  /** Its replicas. A client has none, unless it coordinates its own requests. */
+  /**
+   * The replicas that the lane represents. A client has none, unless it coordinates its own
+   * requests.
+   */
   readonly slots: readonly Slot[];
-  /** The index of its site. */
+  /** The index of the participant's site in the scenario. */
   readonly site: number;
 }
 
-/** The party at an end of a message. */
+/** Returns the participant that a message's sender or receiver belongs to. */
 export type PartyOf = (end: Endpoint) => Party;
 
+/**
+ * Creates the lookup from message endpoints to participants. If the requests involve several
+ * services, all the replicas of a service share one participant.
+ */
 export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
   const { scenario, replicas } = simulation;
   const services = Object.entries(scenario.services);
@@ -40,19 +53,23 @@ export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
         byService.set(service, { ...own, id: name, kind: 'service', slots });
       return byService.get(service)!;
     }
-    // As in the textbooks, a coordinator that keeps no data is drawn as its client.
+    // Draw a coordinator that stores no data in its client's lane, as textbooks do.
     const isBare =
       settings.dynamo?.coordinator === 'outside' &&
       !keys[service]?.some((key) => simulation.replicaHosts(name, key).includes(id));
-    const client = isBare && clients[scenario.clients.findIndex((one) => one.host === id)];
+    const client = isBare && clients[scenario.clients.findIndex((candidate) => candidate.host === id)];
     if (client) client.slots.push(slot);
     return client || own;
   });
   return (end) => (end < 0 ? clients[-1 - end]! : bySlot[end]!);
 }
 
-/** Replicas run from north to south with each side of a partition together, and clients stand on their replica's outer side. */
-export function inOrder(trace: Trace, partyOf: PartyOf, taking: readonly Party[]) {
+/**
+ * Returns the participants in lane order. Unless the query sets the order, replicas are sorted from
+ * north to south, with each side of a partition kept together. Each client goes before or after all
+ * the replicas, whichever end is nearer to the replica that it contacted.
+ */
+export function inOrder(trace: Trace, partyOf: PartyOf, participants: readonly Party[]) {
   const { simulation, timeline, requests, query, from, until } = trace;
   const { scenario, replicas } = simulation;
   if (query.lanes) {
@@ -61,11 +78,12 @@ export function inOrder(trace: Trace, partyOf: PartyOf, taking: readonly Party[]
       ...scenario.clients.map((_, client) => partyOf(-1 - client)),
       ...replicas.flatMap(({ service, slot }) => (service === shown ? partyOf(slot) : [])),
     ];
-    return query.lanes.flatMap((id) => all.find((one) => one.id === id) ?? []);
+    return query.lanes.flatMap((id) => all.find((party) => party.id === id) ?? []);
   }
-  const clients = taking.filter(({ kind }) => kind === 'client');
-  const servers = taking.filter(({ kind }) => kind !== 'client');
-  // A call goes on from one service to the next, so these keep the order in which they took part.
+  const clients = participants.filter(({ kind }) => kind === 'client');
+  const servers = participants.filter(({ kind }) => kind !== 'client');
+  // Keep services in the order in which they took part, because calls pass from one service to the
+  // next.
   if (servers[0]?.kind === 'service') return [...clients, ...servers];
   const splits = [from, ...timeline.faultChangeTimes.filter((at) => from < at && at <= until)]
     .flatMap((at) => timeline.partitionAt(at) ?? [])
@@ -82,7 +100,8 @@ export function inOrder(trace: Trace, partyOf: PartyOf, taking: readonly Party[]
       requests.find((request) => partyOf(-1 - request.client) === client) ?? {};
     const host = service && scenario.services[service]!.hosts[replica!];
     const place = ordered.findIndex(({ id }) => id === host);
-    // Of the clients that ask every replica, the first stands above them.
+    // If the client did not contact one of the drawn replicas, as when it coordinates its own
+    // requests, the first client goes above the replicas and the others go below.
     return place >= 0 ? place : clients.indexOf(client) * ordered.length;
   };
   const placed = clients.toSorted((a, b) => placeOf(a) - placeOf(b));
@@ -98,7 +117,10 @@ interface Voter {
 
 const isVoter = (state: object): state is Voter => 'votedFor' in state;
 
-/** Undefined unless the party is a running Raft replica. */
+/**
+ * Returns a replica's state in the latest election, or undefined if the participant is not a
+ * running Raft replica.
+ */
 export function standingOf(
   { last, query }: Trace,
   { id, kind, slots: [slot] }: Party,
@@ -111,7 +133,7 @@ export function standingOf(
   const isLeader = state.role === 'leader';
   return {
     votedFor: state.votedFor === null ? null : hosts[state.votedFor]!,
-    // A leader stops counting at the majority.
+    // A leader stops counting votes once it has a majority, so report exactly the majority.
     votes: isLeader ? majority : state.votes.length,
     majority,
     timeoutAt: isLeader ? null : (last.timer(slot!, 'election')?.deadline ?? null),

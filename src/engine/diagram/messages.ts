@@ -1,4 +1,7 @@
-/** Chooses the messages that matter. The others are folded. */
+/**
+ * Chooses the messages that a space-time diagram draws as arrows. All other messages are hidden,
+ * and only counted.
+ */
 import { clientOf } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { isClientLeg } from '../kernel/envelopes.ts';
@@ -10,12 +13,18 @@ import type { LoggedMessage } from './run-log.ts';
 import type { Trace } from './trace.ts';
 import type { DiagramMessage } from './types.ts';
 
-/** A message that arrives again says something new for a while, as in a retry. One that is lost again does not. */
-const MAX_ALIKE = 3;
-/** Of the candidacies that fail one after another, this many are drawn. */
+/**
+ * The maximum number of similar delivered messages to draw, such as retries. A message that is lost
+ * repeatedly is drawn only once.
+ */
+const MAX_SIMILAR_MESSAGES = 3;
+/** The maximum number of consecutive failed candidacies to draw. */
 const MAX_DEFEATS = 2;
 
-/** A message before the lanes have their positions. */
+/**
+ * A message to draw. Its ends refer to participants, because the lanes (the participants'
+ * timelines) have no positions yet.
+ */
 export type Arrow = Omit<DiagramMessage, 'from' | 'to'> & {
   readonly from: Party;
   readonly to: Party;
@@ -27,17 +36,18 @@ export const isReply = ({ messageClass, kind }: Flight): boolean =>
 const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['end'] =>
   death?.why ?? (status === 'delivered' ? 'arrived' : status === 'waiting' ? status : 'flying');
 
-/** The drawn request that each message serves, carries, or answers for. */
+/** Maps each message id to the drawn request that the message serves, carries or answers. */
 export function requestsOfMessages({ messages, requests }: Trace): Map<number, OperationId> {
   const ids = new Set(requests.map(({ id }) => id));
   const served = new Map<number, OperationId>();
   for (const [id, { flight, causedBy }] of messages) {
     const parent = messages.get(causedBy ?? -1)?.flight;
-    // Raft may send a write in a batch that is named after another request, and so is the reply.
+    // A reply belongs to the same request as the message that it answers. Its own `serves` field
+    // may differ, because Raft can send a write in a batch that is attributed to another request.
     const answered = isReply(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
     const isOthers = flight.serves !== 0 && flight.kind !== 'append-entries';
     const carried = isReply(flight) || isOthers ? [] : flight.carries;
-    const own = [flight.serves, ...carried, answered ?? 0].find((one) => ids.has(one));
+    const own = [flight.serves, ...carried, answered ?? 0].find((candidate) => ids.has(candidate));
     const isOthersLeg = [flight.from, flight.to].some(
       (end) => end < 0 && -1 - end !== clientOf(own ?? 0),
     );
@@ -86,10 +96,13 @@ export function arrowOf(
   };
 }
 
-/** The copies that a coordinator did not send, since it took their receivers for unreachable. */
+/**
+ * Returns an arrow for each write that a Dynamo coordinator did not send to a replica, because it
+ * considered that replica unreachable.
+ */
 export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyOf): Arrow[] {
   const { replicas, scenario } = simulation;
-  // Each answer builds the service's ring anew.
+  // Cache each key's owners, because every call of `replicaHosts` rebuilds the service's hash ring.
   const known = new Map<string, readonly string[]>();
   const ownersOf = (service: string, key: string): readonly string[] => {
     const id = `${service} ${key}`;
@@ -119,12 +132,16 @@ export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyO
   return arrows.map((arrow, at) => ({ ...arrow, id: -1 - at, kind: 'write', end: 'unsent' }));
 }
 
-/** The messages that brought a request its answer or failed to, and the copies of a write. */
+/**
+ * Returns the ids of the messages to draw for the requests: the messages that led to a request's
+ * answer or were lost on the way, and the messages that replicate a write. Repeats of a message are
+ * capped.
+ */
 export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId>): Set<number> {
   const { messages, requests } = trace;
   const own = [...served.keys()].map((id) => messages.get(id)!);
   const answers = new Map(
-    own.filter(({ flight }) => flight.to < 0).map((one) => [served.get(one.flight.id), one]),
+    own.filter(({ flight }) => flight.to < 0).map((message) => [served.get(message.flight.id), message]),
   );
   const relays = own.filter(({ flight }) => flight.kind === 'forward-reply');
   const decidedAt = new Map<OperationId, Micros>(
@@ -140,9 +157,10 @@ export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId
   for (const message of own.toReversed()) {
     const { flight, endedAt, causedBy } = message;
     const request = served.get(flight.id)!;
-    // A leader has decided once it answers the replica that forwarded the request.
+    // For a forwarded request, the leader has decided as soon as it answers the forwarding replica,
+    // so later replies to the leader do not count.
     const relayed = relays.findLast(
-      ({ flight: one }) => one.from === flight.to && served.get(one.id) === request,
+      ({ flight: relay }) => relay.from === flight.to && served.get(relay.id) === request,
     );
     const decided = Math.min(
       decidedAt.get(request)!,
@@ -167,20 +185,27 @@ export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId
     counts.set(alike, 1 + (counts.get(alike) ?? 0));
     const isResent = kind === 'append-entries' && message.flight.carries.length > 0;
     const isOfCall = isClientLeg(message.flight) && from >= 0 && to >= 0;
-    const usualLimit = end === 'arrived' && !isResent ? MAX_ALIKE : 1;
+    const usualLimit = end === 'arrived' && !isResent ? MAX_SIMILAR_MESSAGES : 1;
     if (counts.get(alike)! > (isOfCall ? MAX_TIMED_ATTEMPTS : usualLimit)) wanted.delete(id);
   }
   return wanted;
 }
 
+/** One replica's attempt to be elected leader. */
 export interface Candidacy {
-  /** Its requests for votes and their replies. Pre-votes count only if they led to no election. */
+  /**
+   * The candidate's vote requests and their replies. Pre-votes are included only if no real
+   * election followed them.
+   */
   readonly messages: readonly LoggedMessage[];
   readonly isWon: boolean;
   readonly isDrawn: boolean;
 }
 
-/** A candidacy is the chain of messages that one timeout sets off. */
+/**
+ * Groups the trace's vote messages into candidacies, and decides which candidacies to draw. A
+ * candidacy is the chain of messages that one election timeout starts.
+ */
 export function candidaciesOf(trace: Trace): Candidacy[] {
   const { messages, changes, shows, timeline, keys } = trace;
   const chains = new Map<string, LoggedMessage[]>();
@@ -191,12 +216,12 @@ export function candidaciesOf(trace: Trace): Candidacy[] {
   }
   const winning = new Set(changes.flatMap(({ role, by }) => (role === 'leader' ? by : [])));
   const isPreVote = ({ flight }: LoggedMessage): boolean => flight.kind.startsWith('pre-vote');
-  const isHeld = [...chains.values()].flat().some((one) => !isPreVote(one));
+  const hasRealElection = [...chains.values()].flat().some((message) => !isPreVote(message));
   let defeats = 0;
   let since = 0;
-  // Where an election is held, pre-votes that led to none are beside the point.
+  // If a real election took place, leave out the pre-vote rounds that led to no election.
   const all = [...chains.values()].filter(
-    (chain) => !isHeld || shows.has('heartbeats') || !chain.every(isPreVote),
+    (chain) => !hasRealElection || shows.has('heartbeats') || !chain.every(isPreVote),
   );
   return all.map((chain) => {
     const { sentAt } = chain[0]!.flight;
@@ -206,7 +231,7 @@ export function candidaciesOf(trace: Trace): Candidacy[] {
     const isDrawn =
       shows.has('heartbeats') ||
       (isWon ? shows.has('elections') : shows.has('defeats') && ++defeats <= MAX_DEFEATS);
-    const real = chain.filter((one) => !isPreVote(one));
+    const real = chain.filter((message) => !isPreVote(message));
     return { messages: real.length > 0 ? real : chain, isWon, isDrawn };
   });
 }

@@ -1,4 +1,7 @@
-/** Replays a stretch of a run, and keeps its messages, its notes and each change of a replica. */
+/**
+ * Records a time span of a run while it is replayed: its messages, its protocol annotations and
+ * each change in a replica's state.
+ */
 import type { Slot } from '../kernel/ports.ts';
 import type { Key, Micros, ReplicaLog, Value } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
@@ -7,14 +10,17 @@ import type { Simulation } from '../simulation/simulation.ts';
 import { RunLog } from './run-log.ts';
 import type { Role } from './types.ts';
 
-/** Access to earlier moments of the run. */
+/** Gives access to earlier points in time of a run. */
 export interface Replay {
-  /** A separate simulation at `time`. */
+  /** Returns a separate simulation that has been run up to `time`. */
   simulationAt(time: Micros): Simulation;
   advance(simulation: Simulation, time: Micros): void;
 }
 
-/** For a short run, which needs no keyframes. */
+/**
+ * Creates a `Replay` that always simulates from the start. It suits a short run, which needs no
+ * saved snapshots.
+ */
 export const replayOf = (run: Run): Replay => ({
   simulationAt(time) {
     const simulation = createSimulation(run);
@@ -24,7 +30,10 @@ export const replayOf = (run: Run): Replay => ({
   advance: (simulation, time) => simulation.runUntil(time),
 });
 
-/** The keys to watch, by the index of their service. */
+/**
+ * The keys to watch in each service, indexed by service. The entry is undefined for a service that
+ * is not watched.
+ */
 export type WatchedKeys = readonly (readonly Key[] | undefined)[];
 
 export interface ReplicaChange {
@@ -32,12 +41,12 @@ export interface ReplicaChange {
   readonly slot: Slot;
   readonly role: Role;
   readonly term: number;
-  /** A value for each watched key. Empty while the replica is down. */
+  /** The replica's value for each watched key. The list is empty while the replica is down. */
   readonly held: readonly Value[];
   readonly log: ReplicaLog | undefined;
-  /** The id of the message that brought it about. */
+  /** The id of the message that caused the change, or null if no message did. */
   readonly by: number | null;
-  /** True if it is the state in which the recording found the replica. */
+  /** True if this is the replica's state at the start of the recording. */
   readonly isFirst: boolean;
 }
 
@@ -54,7 +63,10 @@ export class Recording extends RunLog {
   private readonly keys: WatchedKeys;
   private readonly latest: ReplicaChange[] = [];
 
-  /** Takes over `start`, which nobody else may run. */
+  /**
+   * Starts recording `start`. The recording takes ownership of that simulation, so nothing else may
+   * advance it.
+   */
   constructor(start: Simulation, keys: WatchedKeys) {
     super();
     this.keys = keys;

@@ -1,4 +1,7 @@
-/** Follows one lane's replicas through a trace, and marks what a reader must see: values, entries and changes of leader. */
+/**
+ * Follows the replicas of one lane (a timeline in a space-time diagram) through a trace, and
+ * creates the marks, or labels, on that lane: values, log entries and changes of leader.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import { parentOperation } from '../model.ts';
@@ -9,15 +12,18 @@ import type { Trace } from './trace.ts';
 import type { HeldValue, LaneRole, MarkContent } from './types.ts';
 import { shownValue } from './values.ts';
 
-/** A mark before the lanes have their positions. */
+/** A mark that refers to its participant, because the lanes have no positions yet. */
 export type PartyMark = MarkContent & {
   readonly party: Party;
   readonly at: Micros;
 };
 
 const MAX_ENTRIES = 5;
-/** A follower overwrites at most a few entries at once. */
-const RESCANNED = 16;
+/**
+ * How many entries at the end of a log are scanned again after each change. This suffices because a
+ * follower overwrites only a few entries at once.
+ */
+const RESCANNED_ENTRIES = 16;
 
 const entryAt = ({ entries, first, length }: ReplicaLog, index: number) =>
   index < length ? entries[index - first] : undefined;
@@ -25,14 +31,14 @@ const entryAt = ({ entries, first, length }: ReplicaLog, index: number) =>
 export class ReplicaMarks {
   readonly marks: PartyMark[] = [];
   readonly states: LaneRole[] = [];
-  /** The ids of the messages that brought the marks about. */
+  /** The ids of the messages that caused the marks. */
   readonly causes: number[] = [];
   private readonly trace: Trace;
   private readonly party: Party;
   private readonly changes: readonly ReplicaChange[];
-  /** Each change's values, by the position of their key. */
+  /** The replica's values after each change, in the order of the watched keys. */
   private readonly values = new Map<ReplicaChange, HeldValue[]>();
-  /** The index of each drawn write that is in the log. */
+  /** The log index of each drawn write that is in the replica's log. */
   private readonly stored = new Map<OperationId, number>();
 
   constructor(trace: Trace, party: Party) {
@@ -59,7 +65,11 @@ export class ReplicaMarks {
     if (by !== null) this.causes.push(by);
   }
 
-  /** Shows the values that the replica has at `at`. With `isNeeded` false, only those that differ from the last shown. */
+  /**
+   * Marks the values that the replica has at time `at`, or only the value of `key` if one is given.
+   * If `isNeeded` is false, a value is marked only if it differs from the value that was last
+   * shown.
+   */
   repeat(at: Micros, isNeeded: boolean, key?: string): void {
     const change = this.changeAt(at);
     for (const value of (change && this.values.get(change)) ?? []) {
@@ -73,7 +83,7 @@ export class ReplicaMarks {
   markLog(at: Micros): void {
     const log = this.changeAt(at)?.log;
     if (!log) return;
-    // Index 0 is no entry.
+    // Start at index 1 or later, because index 0 is not a real entry.
     const first = Math.max(1, log.first, log.length - MAX_ENTRIES);
     const terms = log.entries
       .slice(first - log.first, log.length - log.first)
@@ -87,7 +97,8 @@ export class ReplicaMarks {
     if (this.party.kind !== 'replica') return;
     if (shows.has('end') || shows.has('values')) this.repeat(until, true);
     if (!shows.has('logs')) return;
-    // In an election a log is shown where its replica stands or votes, and later entries are beside the point.
+    // Show the log at the diagram's start and end only if there is no election. In an election, the
+    // log is shown where the replica asks for votes or votes, and later entries are irrelevant.
     if (showsFirstLog) for (const at of [from, until]) this.markLog(at);
   }
 
@@ -119,13 +130,15 @@ export class ReplicaMarks {
       const isSame = (other?: HeldValue) =>
         other?.version === value.version && other.value.data === value.value.data;
       if (this.party.kind === 'service') {
-        // The first replica to apply a call stands for its service.
+        // In a lane for a whole service, mark a value only at the first replica that applies the
+        // call.
         const isOwn = requests.some(({ id }) => id === parentOperation(value.version));
         const isShown = this.marks.some((mark) => mark.is === 'value' && isSame(mark));
         if (!this.lastShown(value.key, at) || (isOwn && !isShown)) this.mark(value, at);
         return;
       }
-      // Other clients' writes come and go unmarked, unless they bring a drawn write or take it away.
+      // Skip other clients' writes, unless they make the replica's value gain or lose a drawn
+      // write.
       const isOfOthers = value.version !== 0 && !requests.some(({ id }) => id === value.version);
       if (last && (isSame(last) || (isOfOthers && last.write === value.write))) return;
       if (!last && isSame(this.lastShown(value.key, at))) return;
@@ -133,7 +146,10 @@ export class ReplicaMarks {
     });
   }
 
-  /** The message that lets a follower apply an entry matters only if a read came there too early for it. */
+  /**
+   * Returns true if the message that let a follower apply a log entry is not worth drawing. That
+   * message matters only if a read reached the follower before the entry was applied.
+   */
   private isRoutine({ version, slot }: HeldValue, at: Micros): boolean {
     const { requests, simulation, judge } = this.trace;
     const write = requests.find(({ id }) => id === version);
@@ -158,11 +174,11 @@ export class ReplicaMarks {
     }
     const start = Math.max(
       log.first,
-      Math.min(before?.log?.length ?? Infinity, log.length) - RESCANNED,
+      Math.min(before?.log?.length ?? Infinity, log.length) - RESCANNED_ENTRIES,
     );
     for (let index = start; index < log.length; index++) {
       const id = entryAt(log, index)?.request?.id;
-      const request = this.trace.requests.find((one) => one.id === id);
+      const request = this.trace.requests.find((candidate) => candidate.id === id);
       if (!request || request.op.f === 'read' || stored.has(request.id)) continue;
       stored.set(request.id, index);
       if (!held.some((value) => value.id === id))
@@ -173,7 +189,7 @@ export class ReplicaMarks {
   private markRole(change: ReplicaChange, before: ReplicaChange | undefined): void {
     const { at, role, term, slot, by } = change;
     const { states, trace } = this;
-    const write = Math.max(0, ...this.values.get(change)!.map((one) => one.write));
+    const write = Math.max(0, ...this.values.get(change)!.map((value) => value.write));
     const last = states.at(-1);
     if (last?.role !== role || last.term !== term || last.write !== write)
       states.push({ at, role, term, write });

@@ -1,4 +1,4 @@
-/** A diagram's requests, with what the checker says of each. */
+/** Builds the requests of a space-time diagram, each with the consistency checker's verdict. */
 import type { OperationRecord } from '../history/history.ts';
 import { ANOMALY_OUTCOMES } from '../measure/outcomes/types.ts';
 import type { HeldVersion, Micros } from '../model.ts';
@@ -6,7 +6,10 @@ import type { Trace } from './trace.ts';
 import type { DiagramRequest } from './types.ts';
 import { shownValue } from './values.ts';
 
-/** Read from its copies, since a write that loses to an older one is stored nowhere. */
+/**
+ * Returns a write's timestamp. It is read from the replication messages, because a write that loses
+ * to an earlier write is never stored.
+ */
 const stampOf = ({ messages }: Trace, { id }: OperationRecord): Micros | null =>
   [...messages.values()]
     .map(({ flight }) => (flight.payload as { readonly version?: HeldVersion }).version)

@@ -6,30 +6,45 @@ import type { NoteRecord, Simulation } from '../simulation/simulation.ts';
 
 export interface LoggedMessage {
   readonly flight: Flight;
-  /** Sequence number of the send among all logged events. */
+  /** The sequence number of the message's sending among all logged events. */
   readonly sendOrder: number;
-  /** Sequence number of the delivery, rejection or loss. Infinity while in flight. */
+  /**
+   * The sequence number of the message's delivery, rejection or loss. It is Infinity while the
+   * message is in flight.
+   */
   readonly endOrder: number;
   /** When the message was delivered, rejected or lost; Infinity while it is in flight. */
   readonly endedAt: Micros;
-  /** When the message began waiting at its receiver (held by a fault, or host paused); Infinity if never. */
+  /**
+   * When the message began to wait at its receiver, because a fault held it or the host was paused.
+   * It is Infinity if the message never waited.
+   */
   readonly heldAtReceiverSince: Micros;
-  /** Id of the message that caused this one. Null if there is none or it predates the log. */
+  /**
+   * The id of the message that caused this message. It is null if there is no such message, or if
+   * that message predates the log.
+   */
   readonly causedBy: number | null;
 }
 
 export interface LoggedNote extends NoteRecord {
-  /** Sequence number among all logged events. */
+  /** The annotation's sequence number among all logged events. */
   readonly order: number;
 }
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
-/** True if the message reached its receiver, even if the receiver was down or overloaded and rejected it. */
+/**
+ * Returns true if the message reached its receiver, even if the receiver was down or overloaded and
+ * rejected it.
+ */
 export const reached = ({ flight: { status, death } }: LoggedMessage): boolean =>
   status === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
-/** Logs a run's messages and events. Do not run a clone of a logged simulation: it writes to the same log. */
+/**
+ * Logs a run's messages and events. Do not run a clone of a logged simulation, because the clone
+ * would write to the same log.
+ */
 export class RunLog implements RunObserver {
   readonly isShared = true;
   private readonly messagesById = new Map<number, Mutable<LoggedMessage>>();
@@ -37,7 +52,10 @@ export class RunLog implements RunObserver {
   private readonly triggerOfStep = new Map<string, number>();
   private loggedNotes: LoggedNote[] = [];
   private nextOrder = 0;
-  /** The latest message delivered to a replica. Cleared once the replica has processed it. */
+  /**
+   * The latest message that was delivered to a replica. It is reset to null once the replica has
+   * processed the message.
+   */
   private unprocessedDelivery: Mutable<LoggedMessage> | null = null;
   /** The time when logging began. Messages delivered or lost before then are not in the log. */
   since: Micros = 0;
@@ -89,7 +107,10 @@ export class RunLog implements RunObserver {
     this.end(packet, packet.death!.at);
   }
 
-  /** The id of the message that the replica is about to process, if its step has one. */
+  /**
+   * Returns the id of the message that the replica is about to process, or null if its step was not
+   * triggered by a message.
+   */
   protected messageInHandAt(slot: number): number | null {
     const { flight } = this.unprocessedDelivery ?? {};
     return flight?.to === slot ? flight.id : null;
@@ -104,7 +125,10 @@ export class RunLog implements RunObserver {
     this.loggedNotes.push({ time, slot, note, order: this.nextOrder++ });
   }
 
-  /** Messages in send order. A lost transmission attempt has its own entry, added when the loss is detected. */
+  /**
+   * The messages in the order in which they were sent. A lost transmission attempt has its own
+   * entry, which is added when the loss is detected.
+   */
   get loggedMessages(): Iterable<LoggedMessage> {
     return this.messagesById.values();
   }

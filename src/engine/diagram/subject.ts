@@ -1,4 +1,7 @@
-/** Decides what a diagram is about: its requests, and the stretches of the run that must be replayed to show them. */
+/**
+ * Decides what a space-time diagram is about: which requests or election it shows, and which time
+ * spans of the run must be replayed to show them.
+ */
 import type { FaultTimeline } from '../analysis/fault-timeline.ts';
 import { judgeOf } from '../analysis/judge-of.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -11,31 +14,46 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { DiagramQuery } from './types.ts';
 import { ancestryOf } from './values.ts';
 
-type Stretch = readonly [from: Micros, until: Micros];
+type TimeSpan = readonly [from: Micros, until: Micros];
 
 export interface Subject {
-  /** In the order of their asking. */
+  /** The requests to draw, in the order in which they were invoked. */
   readonly requests: readonly OperationRecord[];
-  readonly stretches: readonly Stretch[];
+  /** The time spans to replay, in order and without overlaps. */
+  readonly stretches: readonly TimeSpan[];
+  /** The optional details to draw, as in `DiagramQuery.shows`. */
   readonly shows: ReadonlySet<string>;
   readonly judge: RequestJudge;
   readonly timeline: FaultTimeline;
 }
 
-/** More requests than this make no single point. */
+/**
+ * The maximum number of requests in a diagram that explains a result. With more, the diagram has no
+ * clear point.
+ */
 const MAX_EXPLAINED = 6;
-/** By default, the phones' last few requests are drawn together if they were made within `TOGETHER`. */
+/**
+ * By default, the diagram shows up to this many of the user's latest requests, if they were made
+ * within `RECENT_WINDOW` of the last request.
+ */
 const MAX_RECENT = 3;
-const TOGETHER: Micros = 10 * SECOND;
-/** How long after an answer, and before a write's loss, their messages are looked for. */
-const AROUND: Micros = SECOND / 2;
-/** Of a request that took longer, only the beginning and the end are replayed. */
+const RECENT_WINDOW: Micros = 10 * SECOND;
+/**
+ * The time that is replayed before and after an answer or the loss of a write, in order to find the
+ * related messages.
+ */
+const MARGIN: Micros = SECOND / 2;
+/**
+ * The longest part of a request that is replayed in one piece. If a request took longer, only its
+ * beginning and its end are replayed.
+ */
 const MAX_FOLLOWED: Micros = 2 * SECOND;
 const MAX_ELECTION: Micros = 3 * SECOND;
 
 /**
- * Finds the user's latest confirmed update that `read` should have seen. A service with a log tracks no ancestry, so
- * the judge would otherwise name the newest write by any client.
+ * Finds the user's latest confirmed update that `read` should have seen. A log-based service does
+ * not track which versions build on which, so the checker would otherwise name the newest write by
+ * any client.
  */
 function ownWriteMissedBy(simulation: Simulation, read: OperationRecord) {
   return simulation.manualOperations.findLast(
@@ -49,13 +67,14 @@ function ownWriteMissedBy(simulation: Simulation, read: OperationRecord) {
   );
 }
 
-/** The other requests that the verdict on `record` rests on. */
-function proofOf(simulation: Simulation, judge: RequestJudge, record: OperationRecord) {
+/** Returns the other requests that are needed to explain the verdict on `record`. */
+function evidenceFor(simulation: Simulation, judge: RequestJudge, record: OperationRecord) {
   const { outcome, missedWrite, replacedBy, violation } = judge.describe(record);
   const isByOrderAlone = outcome === 'staleRead' && !judge.source.measurer.lackedBy(record.id);
   const own = isByOrderAlone && record.seen && ownWriteMissedBy(simulation, record);
   if (own) return [own];
-  // One other write makes the point, but a read that went back in time needs the read before it too.
+  // A single other write usually explains the anomaly. But a read that went back in time also needs
+  // the earlier read, so it uses all the operations of the violation.
   const single =
     replacedBy ??
     (violation?.kind === 'backwards' && outcome !== 'staleRead' ? undefined : missedWrite);
@@ -63,54 +82,60 @@ function proofOf(simulation: Simulation, judge: RequestJudge, record: OperationR
   return single ? [single] : others.filter(({ id }) => id !== record.id);
 }
 
-function recentIn({ manualOperations, operations }: Simulation, service: string): OperationId[] {
+function recentRequestIds({ manualOperations, operations }: Simulation, service: string): OperationId[] {
   const last = manualOperations.at(-1);
   if (last)
     return manualOperations
       .slice(-MAX_RECENT)
-      .flatMap(({ id, invokedAt }) => (last.invokedAt - invokedAt <= TOGETHER ? id : []));
-  // Without any of the phones', a request of the traffic stays for a second, so that it can be read.
+      .flatMap(({ id, invokedAt }) => (last.invokedAt - invokedAt <= RECENT_WINDOW ? id : []));
+  // The user has made no request, so show a write from the background traffic. Choose the last
+  // write before the latest whole second, so that the diagram changes only once a second and can be
+  // read.
   const second =
     SECOND * Math.floor((operations.at(operations.length - 1)?.invokedAt ?? 0) / SECOND);
   for (let at = operations.length - 1; at >= 0; at--) {
-    const one = operations.at(at)!;
-    if (one.service === service && one.op.f !== 'read' && one.invokedAt < second) return [one.id];
+    const request = operations.at(at)!;
+    if (request.service === service && request.op.f !== 'read' && request.invokedAt < second) return [request.id];
   }
   return [];
 }
 
-function stretchesOf(simulation: Simulation, judge: RequestJudge, record: OperationRecord) {
+function spansToReplay(simulation: Simulation, judge: RequestJudge, record: OperationRecord) {
   const { id, invokedAt } = record;
   const lostAt = judge.losses.get(id)?.at;
   const calls = simulation.flows?.way(id) ?? [];
-  const waits: Stretch[] = [
+  const waits: TimeSpan[] = [
     [invokedAt, judge.endOf(record)],
-    ...calls.map(({ askedAt, answer }): Stretch => [askedAt, answer?.at ?? simulation.now]),
+    ...calls.map(({ askedAt, answer }): TimeSpan => [askedAt, answer?.at ?? simulation.now]),
   ];
   return [
     ...calls.flatMap(({ attemptTimes }) =>
-      attemptTimes.map((at): Stretch => [at - 1, at + AROUND]),
+      attemptTimes.map((at): TimeSpan => [at - 1, at + MARGIN]),
     ),
-    ...waits.flatMap(([from, until]): Stretch[] => [
+    ...waits.flatMap(([from, until]): TimeSpan[] => [
       [from - 1, Math.min(until, from + MAX_FOLLOWED)],
-      [Math.max(from, until - AROUND), until + AROUND],
+      [Math.max(from, until - MARGIN), until + MARGIN],
     ]),
-    ...(lostAt === undefined ? [] : [[lostAt - AROUND, lostAt + AROUND] as const]),
+    ...(lostAt === undefined ? [] : [[lostAt - MARGIN, lostAt + MARGIN] as const]),
   ];
 }
 
-function joined(stretches: readonly Stretch[], now: Micros): Stretch[] {
+function mergeSpans(stretches: readonly TimeSpan[], now: Micros): TimeSpan[] {
   const all: [Micros, Micros][] = [];
   for (const [from, until] of stretches.toSorted((a, b) => a[0] - b[0])) {
     const last = all.at(-1);
-    if (last && from <= last[1] + AROUND) last[1] = Math.max(last[1], Math.min(until, now));
+    if (last && from <= last[1] + MARGIN) last[1] = Math.max(last[1], Math.min(until, now));
     else all.push([Math.max(0, Math.min(from, now)), Math.min(until, now)]);
   }
   return all;
 }
 
-/** From the fault that called for the latest election until its end. While there is no leader, the last few seconds. */
-function electionIn(simulation: Simulation, service: string): Stretch | null {
+/**
+ * Returns the time span from the fault that triggered the latest election to the end of that
+ * election. While there is no leader, returns the last few seconds. Returns null if there has been
+ * no election.
+ */
+function latestElectionSpan(simulation: Simulation, service: string): TimeSpan | null {
   const { moments, scenario, played, now } = simulation;
   const isOpen = simulation.leaderlessGap(service)?.endedAt === null;
   const end = isOpen ? now : (moments.reelectedAt ?? moments.led[0]);
@@ -118,7 +143,7 @@ function electionIn(simulation: Simulation, service: string): Stretch | null {
   const fault = playedInterventions(scenario, played).findLast(
     ({ kind, at }) => kind !== 'invoke' && at <= end,
   );
-  return [Math.max((fault?.at ?? 0) - 1, end - MAX_ELECTION), end + AROUND / 2];
+  return [Math.max((fault?.at ?? 0) - 1, end - MAX_ELECTION), end + MARGIN / 2];
 }
 
 export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject {
@@ -127,11 +152,11 @@ export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject 
   const { from, until = now, about, service, shows = [] } = query;
   const subject = (
     requests: readonly OperationRecord[],
-    stretches: readonly Stretch[],
+    stretches: readonly TimeSpan[],
     ...more: string[]
   ): Subject => ({
     requests: requests.toSorted((a, b) => a.invokedIndex - b.invokedIndex),
-    stretches: joined(stretches.length > 0 ? stretches : [[now, now]], now),
+    stretches: mergeSpans(stretches.length > 0 ? stretches : [[now, now]], now),
     shows: new Set([...shows, ...more]),
     judge,
     timeline,
@@ -142,19 +167,19 @@ export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject 
   }
   const wasElectionLast = (moments.reelectedAt ?? 0) > (manualOperations.at(-1)?.invokedAt ?? 0);
   const election =
-    (about === 'election' || (!about && wasElectionLast)) && electionIn(simulation, service);
+    (about === 'election' || (!about && wasElectionLast)) && latestElectionSpan(simulation, service);
   if (election) return subject([], [election], 'elections', 'defeats');
-  const asked = (about === 'election' ? [] : (about ?? recentIn(simulation, service)))
+  const asked = (about === 'election' ? [] : (about ?? recentRequestIds(simulation, service)))
     .slice(-MAX_EXPLAINED)
     .flatMap((id) => simulation.operation(id) ?? []);
   const blamed =
     asked.findLast((request) => isAnomaly(judge.outcome(request))) ??
     asked.findLast((request) => judge.outcome(request) === 'agreed');
-  const all = [...asked, ...(blamed ? proofOf(simulation, judge, blamed) : [])];
-  const requests = [...new Map(all.map((one) => [one.id, one])).values()].slice(0, MAX_EXPLAINED);
+  const all = [...asked, ...(blamed ? evidenceFor(simulation, judge, blamed) : [])];
+  const requests = [...new Map(all.map((request) => [request.id, request])).values()].slice(0, MAX_EXPLAINED);
   return subject(
     requests,
-    requests.flatMap((request) => stretchesOf(simulation, judge, request)),
+    requests.flatMap((request) => spansToReplay(simulation, judge, request)),
     'repairs',
   );
 }

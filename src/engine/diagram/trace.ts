@@ -1,4 +1,7 @@
-/** Records the stretches of a diagram's subject, and joins them. */
+/**
+ * Replays and records each time span that a space-time diagram needs, and joins the recordings into
+ * one trace.
+ */
 import type { Key, Micros } from '../model.ts';
 import { flowStateOf } from '../money/flow-state.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -10,10 +13,16 @@ import type { DiagramQuery } from './types.ts';
 import { ancestryOf } from './values.ts';
 
 export interface DiagramSource {
-  /** The run at the playhead. Verdicts are those of this moment. */
+  /**
+   * The simulation at the current playback time. The diagram's verdicts are the verdicts at this
+   * time.
+   */
   readonly simulation: Simulation;
   readonly replay: Replay;
-  /** Keeps what was read from the past, for as long as each diagram asks for it. */
+  /**
+   * A cache for replayed parts of the run. An entry is kept for as long as each new diagram asks
+   * for it.
+   */
   readonly cached?: <T>(name: string, compute: () => T) => T;
 }
 
@@ -22,19 +31,24 @@ export interface Trace extends Subject {
   readonly query: DiagramQuery;
   readonly from: Micros;
   readonly until: Micros;
-  /** The run at `until`. */
+  /** The simulation at time `until`. */
   readonly last: Simulation;
   readonly keys: WatchedKeys;
-  /** Which of the drawn writes a version rests on. */
+  /**
+   * Returns the latest drawn write that a version is built on, counted from 1. See `ancestryOf`.
+   */
   readonly writeOf: ReturnType<typeof ancestryOf>;
-  /** By id, in the order of their sending. */
+  /** The recorded messages by id, in the order in which they were sent. */
   readonly messages: ReadonlyMap<number, LoggedMessage>;
   readonly notes: readonly LoggedNote[];
   readonly changes: readonly ReplicaChange[];
 }
 
-/** Each recording numbers its events from 0, and has fewer than this. */
-const ORDERS = 2 ** 32;
+/**
+ * An upper bound on the number of events in one recording. Each recording numbers its events from
+ * 0, so multiples of this bound are added to make the numbers unique.
+ */
+const MAX_EVENTS_PER_RECORDING = 2 ** 32;
 
 export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Subject): Trace {
   const { simulation, replay, cached = (_, compute) => compute() } = source;
@@ -47,7 +61,7 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
       : [query];
   const keys = Object.keys(simulation.scenario.services).map((service) => {
     const own = targets.flatMap((target) => (target.service === service ? target.key : []));
-    // A flow's key holds its payments, and no value to show.
+    // Skip the keys of multi-step payments, which hold a list of payments and no value to show.
     return own.length > 0
       ? [...new Set(own)].filter((key) => !flows?.tableOf(service, key))
       : undefined;
@@ -63,13 +77,14 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
   const messages = new Map<number, LoggedMessage>();
   for (const [at, recording] of recordings.entries())
     for (const logged of recording.loggedMessages) {
-      const sendOrder = logged.sendOrder + at * ORDERS;
-      const endOrder = logged.endOrder + at * ORDERS;
-      const one = { ...logged, sendOrder, endOrder };
-      const { causedBy } = messages.get(one.flight.id) ?? one;
-      // What became of a message between two stretches is not known.
-      if (one.endedAt === Infinity && recording.simulation !== last) messages.delete(one.flight.id);
-      else messages.set(one.flight.id, { ...one, causedBy });
+      const sendOrder = logged.sendOrder + at * MAX_EVENTS_PER_RECORDING;
+      const endOrder = logged.endOrder + at * MAX_EVENTS_PER_RECORDING;
+      const message = { ...logged, sendOrder, endOrder };
+      const { causedBy } = messages.get(message.flight.id) ?? message;
+      // Drop a message that is still in flight at the end of an earlier time span, because its fate
+      // between the spans is unknown.
+      if (message.endedAt === Infinity && recording.simulation !== last) messages.delete(message.flight.id);
+      else messages.set(message.flight.id, { ...message, causedBy });
     }
   return {
     ...subject,

@@ -1,4 +1,8 @@
-/** A space-time diagram as plain data: what happened to whom and when. It has no words and no pixels. */
+/**
+ * The types of a space-time diagram as plain data, without text or pixel positions. Each client,
+ * replica or service has a lane (its timeline). Messages are arrows between lanes, and marks are
+ * labels on a lane.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { LossReason } from '../kernel/ports.ts';
 import type { WindowFault } from '../measure/outcomes/types.ts';
@@ -7,33 +11,45 @@ import type { RaftNote } from '../protocol/raft/messages.ts';
 import type { ShownValue } from './values.ts';
 
 export interface DiagramQuery {
-  /** The service and key on display. */
+  /** The service that the page is showing. */
   readonly service: string;
+  /** The key that the page is showing. */
   readonly key: Key;
-  /** Draws the phones' requests from this time until `until`, or until now. */
+  /**
+   * If set, the diagram shows the user's own requests from this time to `until`, or to the current
+   * time.
+   */
   readonly from?: Micros;
   readonly until?: Micros;
   /**
-   * Without `from`: the requests to explain, which bring along those that their verdicts rest on, or the latest election.
-   * By default, whichever of the phones' requests and the elections came last.
+   * What to explain if `from` is not set: a list of requests, or the latest election. The requests
+   * that are needed to explain their verdicts are drawn too. The default is the user's latest
+   * requests or the latest election, whichever came last.
    */
   readonly about?: readonly OperationId[] | 'election';
-  /** The ids of messages that are never folded. */
+  /** The ids of messages that must always be drawn. */
   readonly keeps?: readonly number[];
-  /** Clients and hosts, in order. By default those that take part, with each side of a partition together. */
+  /**
+   * The ids of the clients and hosts to draw, in lane order. By default, all participants are
+   * drawn, with each side of a partition kept together.
+   */
   readonly lanes?: readonly string[];
   /**
-   * What it has besides the requests, their messages, the values and the faults: the details of the figure `events`,
-   * `heartbeats` with the timers and the standings of an election, `all` to fold no message, `sides` for a
-   * partition's line beside clients too, if they keep their places in `lanes`, and `appends` to name Raft's entries that
-   * hold no write, and why a follower refuses entries.
+   * Optional details to draw, besides the requests, their messages, the values and the faults. Any
+   * detail of the lesson figure `events` is allowed, as are these:
+   * - `heartbeats` adds heartbeats, election timers and vote counts.
+   * - `all` draws every message.
+   * - `sides` draws a partition line next to clients too, which suits clients that are placed by
+   *   `lanes`.
+   * - `appends` labels the Raft entries that hold no write, and shows why a follower refuses
+   *   entries.
    */
   readonly shows?: readonly string[];
 }
 
 export type Role = 'leader' | 'candidate' | 'follower' | 'replica' | 'down';
 
-/** What a replica was, from `at` until its next state. */
+/** A replica's role and term, from time `at` until the lane's next state. */
 export interface LaneRole {
   readonly at: Micros;
   readonly role: Role;
@@ -41,10 +57,13 @@ export interface LaneRole {
   readonly write: WriteNumber;
 }
 
-/** The latest of the diagram's writes that a value rests on, counted from 1. It is 0 for a value that has none of them. */
+/**
+ * Identifies the latest of the diagram's writes that a value is built on, counted from 1. It is 0
+ * if the value is built on none of them.
+ */
 type WriteNumber = number;
 
-/** A Raft replica's part in the latest election. */
+/** A Raft replica's state in the latest election. */
 export interface Standing {
   readonly votedFor: string | null;
   readonly votes: number;
@@ -53,7 +72,10 @@ export interface Standing {
 }
 
 export interface DiagramLane {
-  /** The id of a client, a host or a service. A service has one lane if a request crosses several. */
+  /**
+   * The id of a client, a host or a service. If a request involves several services, each service
+   * has a single lane.
+   */
   readonly id: string;
   readonly kind: 'client' | 'replica' | 'service';
   readonly states: readonly LaneRole[];
@@ -62,28 +84,37 @@ export interface DiagramLane {
 
 export interface DiagramRequest {
   readonly record: OperationRecord;
-  /** Lanes are named by their position. */
+  /** The index of the client's lane in `Diagram.lanes`. */
   readonly lane: number;
-  /** What the checker found, if it blames this request. */
+  /** The anomaly that the checker attributes to this request, or null if there is none. */
   readonly anomaly: 'staleRead' | 'lostWrite' | 'otherAnomaly' | null;
-  /** Set for a rolled-back write that a live replica still holds. */
+  /** True for a write that was rolled back, but that a live replica still holds. */
   readonly isAtRisk?: true;
-  /** False if the blame rests on a write that is not drawn, or that is itself marked as lost. */
+  /** False if the anomaly is due to a write that is not drawn, or that is itself marked as lost. */
   readonly isExplained: boolean;
-  /** True if the answer lacks only writes that were already lost. It is then neither right nor an anomaly. */
+  /**
+   * True if the answer lacks only writes that were already lost. Such an answer counts neither as
+   * correct nor as an anomaly.
+   */
   readonly isAgreed: boolean;
-  /** The balance that the answer would show with the confirmed payments that it lacks, if it lacks any. */
+  /**
+   * The balance that the answer would have shown if it had included all confirmed payments. It is
+   * null if the answer lacks none.
+   */
   readonly shouldBe: number | null;
-  /** What a read returned, or an update started from. */
+  /** The value that a read returned, or that an update started from. */
   readonly seen: ShownValue | null;
   readonly write: WriteNumber;
   readonly stamp: Micros | null;
-  /** For a read that went back in time: the read that had ended before it began, with a newer value. */
+  /**
+   * If this read went back in time, the id of an earlier read that returned a newer value and ended
+   * before this read began.
+   */
   readonly after: OperationId | null;
 }
 
 export interface DiagramMessage {
-  /** The flight's id. Negative for a copy that was never sent. */
+  /** The message's id in the simulation. It is negative for a write that was never sent. */
   readonly id: number;
   readonly from: number;
   readonly to: number;
@@ -97,12 +128,18 @@ export interface DiagramMessage {
     | 'ask'
     | 'yes'
     | 'no';
-  /** The drawn request that it serves, or 0. */
+  /** The id of the drawn request that the message serves, or 0 if it serves none. */
   readonly request: OperationId;
   readonly sentAt: Micros;
-  /** `unsent`: its sender took the receiver for unreachable. */
+  /**
+   * How the message ended. `unsent` means that it was never sent, because the sender considered the
+   * receiver unreachable.
+   */
   readonly end: 'arrived' | 'flying' | 'waiting' | 'unsent' | LossReason;
-  /** For a message in flight, when it is due. For one that waits, the diagram's end. */
+  /**
+   * The time at which the arrow ends. For a message in flight, this is when it is due to arrive.
+   * For a waiting message, it is the end of the diagram.
+   */
   readonly endsAt: Micros;
 }
 
@@ -116,23 +153,31 @@ export interface HeldValue {
   readonly version: VersionId;
   readonly value: ShownValue;
   readonly write: WriteNumber;
-  /** True if it is shown again because the replica answers with it. */
+  /** True if the value is unchanged, and is shown again because the replica answers with it. */
   readonly isRepeat: boolean;
 }
 
 export type MarkContent =
   | HeldValue
-  /** A write is in the log, but no read would return it yet. `value` is null if no replica has applied it. */
+  /**
+   * A write is in the replica's log, but no read would return it yet. `value` is null if no replica
+   * has applied the write.
+   */
   | { readonly is: 'stored'; readonly request: OperationId; readonly value: HeldValue | null }
   | { readonly is: 'log'; readonly terms: readonly number[]; readonly isCut: boolean }
   | { readonly is: 'stands'; readonly term: number; readonly isPreVote: boolean }
-  /** Failed candidacies that are folded. `term` is the highest that they reached. */
+  /**
+   * A count of failed candidacies that are not drawn. `term` is the highest term that they reached.
+   */
   | { readonly is: 'attempts'; readonly count: number; readonly term: number }
   | {
       readonly is: 'leads';
       readonly term: number;
       readonly isPromoted: boolean;
-      /** The time since the latest fault or transfer. */
+      /**
+       * The time between the latest fault or leadership transfer and the replica becoming leader,
+       * if it is shown.
+       */
       readonly after: Micros | null;
     }
   | {
@@ -141,7 +186,10 @@ export type MarkContent =
       readonly why: NoteWhy<'stepped-down'> | null;
     }
   | { readonly is: 'refuses'; readonly why: NoteWhy<'refused-vote'> }
-  /** `index` is Raft's `prevLogIndex`: the entry before the new ones, at which both logs must match. */
+  /**
+   * A follower refuses log entries. `index` is Raft's `prevLogIndex`: the entry before the new
+   * entries, at which both logs must match.
+   */
   | {
       readonly is: 'refusesEntries';
       readonly why: NoteWhy<'refused-entries'>;
@@ -152,9 +200,15 @@ export type MarkContent =
       readonly gathered: NonNullable<Reply['gathered']>;
       readonly lacksLeader: boolean;
     }
-  /** Names the messages that leave here: a round of Paxos, a repair, or a kind of a user's protocol. */
+  /**
+   * A label for the messages that are sent at this point: a Paxos round, a repair, or a message
+   * kind of a user-written protocol.
+   */
   | { readonly is: 'sends'; readonly kind: string }
-  /** A call from another service arrives. `request` is the drawn request that it is made for. */
+  /**
+   * A call from another service arrives. `request` is the drawn request on whose behalf the call is
+   * made.
+   */
   | {
       readonly is: 'call';
       readonly request: OperationId;
@@ -178,13 +232,18 @@ export type DiagramMark = MarkContent & { readonly lane: number; readonly at: Mi
 export interface DiagramFault {
   readonly kind: WindowFault;
   readonly from: Micros;
-  /** Null while it lasts. */
+  /** When the fault ended, or null if it is still active at the end of the diagram. */
   readonly until: Micros | null;
-  /** A partition lies after this lane. Null for a fault of the links. */
+  /**
+   * The index of the affected lane. A partition lies between this lane and the next. The index is
+   * null for a fault that affects network links.
+   */
   readonly lane: number | null;
-  /** A clock's offset, or a disk's delay. */
+  /** The size of the fault: a clock's offset or a disk's delay. */
   readonly amount?: Micros;
-  /** For `block` and `hold`: the hosts that this lane does not hear. */
+  /**
+   * The hosts whose messages do not reach this lane. It is set only for `block` and `hold` faults.
+   */
   readonly peers?: readonly string[];
 }
 
@@ -192,18 +251,24 @@ export interface Diagram {
   readonly from: Micros;
   readonly until: Micros;
   readonly lanes: readonly DiagramLane[];
-  /** Each list is in order of time. */
+  /** The drawn requests. This list and the three lists below are sorted by time. */
   readonly requests: readonly DiagramRequest[];
   readonly messages: readonly DiagramMessage[];
   readonly marks: readonly DiagramMark[];
   readonly faults: readonly DiagramFault[];
-  /** The messages between these lanes that are not drawn, in the stretches of time that are. */
+  /**
+   * The number of messages that are hidden, although they passed between these lanes during the
+   * drawn time spans.
+   */
   readonly folded: number;
-  /** Null unless it was asked for, and a request has been answered. */
+  /**
+   * Whether the history is linearizable. It is null unless the query asked for the verdict and a
+   * request has succeeded.
+   */
   readonly isLinearizable: boolean | null;
 }
 
-/** What can be selected in a diagram. */
+/** Identifies a message or request that the user can select in a diagram. */
 export interface DiagramPart {
   readonly kind: 'message' | 'request';
   readonly id: number;

@@ -1,4 +1,7 @@
-/** Versions of a key, and the writes that they rest on. */
+/**
+ * Formats the versions of a key for a space-time diagram, and finds the writes that each version is
+ * built on.
+ */
 import type { DisplayValue } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Content, Key, VersionId } from '../model.ts';
@@ -17,8 +20,13 @@ export const shownValue = (
 ): ShownValue => ({ data: content.data, display: simulation.show(service, key, content) });
 
 /**
- * Returns a lookup of the latest of `writes` that a version rests on, counted from 1, or 0 for none. An update rests on
- * the version that it read, so other clients' payments carry a write along. Null if an update's answer never told that.
+ * Creates a function that finds the latest of `writes` that a version is built on. An update is
+ * built on the version that it read, so the chain of versions continues through other clients'
+ * payments.
+ *
+ * The function returns the write's position in `writes`, counted from 1, or 0 if there is no such
+ * write. It returns null if the chain contains an update whose reply did not report the version
+ * that it read.
  */
 export function ancestryOf(simulation: Simulation, writes: readonly OperationRecord[]) {
   const known = new Map<VersionId, number | null>(writes.map(({ id }, at) => [id, at + 1]));
@@ -38,7 +46,7 @@ export function ancestryOf(simulation: Simulation, writes: readonly OperationRec
         found = known.get(id);
       }
     }
-    for (const one of path) known.set(one, found);
+    for (const visited of path) known.set(visited, found);
     return found;
   };
 }

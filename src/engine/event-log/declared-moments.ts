@@ -1,17 +1,26 @@
-/** The moments of a user's protocol. It reports no events, so they are read from the state that it declares. */
+/**
+ * Records the times of leadership changes and safety violations for a user-written Raft. Such a
+ * protocol reports no events, so they are derived from the state that it declares.
+ */
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import { RaftSafety } from '../measure/raft-safety.ts';
 import type { Micros } from '../model.ts';
 import { Moments } from './moments.ts';
 
-/** A violation within a log's first entries is one of the whole log, and looking no further keeps a long run cheap. */
+/**
+ * How many entries at the start of a log are checked. A violation among them is also a violation of
+ * the whole log, and checking no further keeps a long run cheap.
+ */
 const ENTRIES_CHECKED = 200;
 
 export class DeclaredMoments extends Moments {
   private views: readonly ReplicaView[] = [];
-  /** By service. */
+  /** The checker of Raft's safety properties for each service, indexed by service. */
   private safeties: RaftSafety[] = [];
-  /** By slot. A log is a new object whenever its replica's state has changed. */
+  /**
+   * The log that each replica last declared, indexed by replica slot. A log is a new object
+   * whenever its replica's state has changed.
+   */
   private logs: unknown[] = [];
 
   attach(views: readonly ReplicaView[]): void {
@@ -26,7 +35,7 @@ export class DeclaredMoments extends Moments {
     if (!declared || declared === this.logs[slot]) return;
     this.logs[slot] = declared;
     const safety = (this.safeties[service] ??= new RaftSafety(
-      this.views.filter((one) => one.service === service).length,
+      this.views.filter((other) => other.service === service).length,
     ));
     const { role, term, commitIndex } = protocol.facts(state);
     const leads = role === 'leader';

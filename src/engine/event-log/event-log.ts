@@ -1,6 +1,8 @@
 /**
- * The event log. Repeats of an event are merged into one line with a count. Only the newest lines are kept, so the cost
- * does not grow with the run. The log is cloned and replayed with the simulation, so seeking restores it exactly.
+ * The event log of a run. Repeats of an event are merged into one line with a count, by the rules
+ * in happenings.ts. Only the newest lines are kept, so the cost does not grow with the run. The log
+ * is cloned and replayed with the simulation, so seeking restores it exactly. Clones share their
+ * entries, and copy an entry before they change it.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -15,15 +17,24 @@ import type { LogEnd } from './undecided-entries.ts';
 
 export const EVENT_LOG_LINES = 600;
 /** A repeat of an event joins the earlier event's log line only if the two are at most this far apart. */
-const FOLD_WITHIN: Micros = 3_000_000;
-const FOLD_REACH = 16;
+const MERGE_WINDOW: Micros = 3_000_000;
+/**
+ * How many of the latest lines, per service, are searched for an earlier occurrence of an event.
+ */
+const MERGE_SEARCH_LINES = 16;
 
-/** Upper bound on the number of event kinds, for packing a kind and a replica index into one number. */
+/**
+ * An upper bound on the number of event kinds, used to pack a kind and a replica index into one
+ * number.
+ */
 const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/** An event log line into which repeated events can still be merged. Mutable for speed, so never exposed. */
+/**
+ * An event log line into which repeated events can still be merged. It is mutable for speed, so it
+ * is never exposed.
+ */
 interface EventLogEntry {
   /** Identifies the event log that may mutate this entry. Any other log that shares it must copy it first. */
   readonly ownerToken: object;
@@ -33,10 +44,14 @@ interface EventLogEntry {
   lastAt: Micros;
   repeatCount: number;
   readonly policy: LogPolicy;
-  /** The ids of this entry's operations, with 0 for each background one. Empty if the user issued none of them. */
+  /**
+   * The ids of this entry's operations, with 0 in place of each background operation. The list is
+   * empty if the user issued none of them.
+   */
   readonly manualOperations: readonly OperationId[];
-  /** `event` is this entry's latest event; `historyLength` is the operation history's length when it occurred. */
+  /** The latest of the events that were merged into this entry. */
   event: Happening;
+  /** The length of the operation history when `event` occurred. */
   historyLength: number;
   /** The operation's record, for `invoked` and `answered` events. */
   record: OperationRecord | undefined;
@@ -44,7 +59,10 @@ interface EventLogEntry {
   line: LogEvent | null;
 }
 
-/** Replaces background operations' ids with 0. A separate function, so that its caller allocates no closure. */
+/**
+ * Replaces the ids of background operations with 0. This is a separate function so that its caller
+ * allocates no closure.
+ */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -58,17 +76,29 @@ export class EventLog implements Observer {
   private readonly world: World;
   private attached: Attached | null = null;
   private entries: EventLogEntry[] = [];
-  /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
+  /**
+   * Each entry's event kind and replica index, packed into one number so that repeats can be found
+   * quickly.
+   */
   private packedEntryKeys: number[] = [];
   private entriesCreated = 0;
-  /** Copy-on-write token: only entries that hold it may be edited in place. Cloning replaces it. */
+  /**
+   * The copy-on-write token. Only entries that hold this token may be edited in place. Cloning
+   * replaces it.
+   */
   private ownerToken = {};
   private loggedViolations = 0;
   private loggedLostWrites = 0;
   private reunitedAt: Micros | null = null;
-  /** The logs for which the line that says "converged" still waits. Null if no such line is due. */
+  /**
+   * The replica logs whose entries must be committed or removed before the "converged" line is
+   * logged. It is null if no such line is pending.
+   */
   private undecidedLogs: readonly LogEnd[] | null = null;
-  /** Id of the message that the user last dropped, so that it is not also logged as a network loss. */
+  /**
+   * The id of the message that the user last dropped. It is kept so that the message is not also
+   * logged as a network loss.
+   */
   private lastDroppedMessageId = -1;
 
   constructor(world: World) {
@@ -100,7 +130,9 @@ export class EventLog implements Observer {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
-    // The kernel reports a step before its notes, but convergence is their result, so its line stays after them.
+    // Keep a "converged" line after the protocol events that caused it. The kernel reports a step
+    // before that step's events, so the line may already have been added. If so, remove it and add
+    // it again afterwards.
     const last = this.entries.at(-1);
     const isAfterConvergence = last?.lastAt === now && last.event.kind === 'reunited';
     if (isAfterConvergence) {
@@ -170,7 +202,10 @@ export class EventLog implements Observer {
     this.report(now);
   }
 
-  /** Not the client's first replica, because a client can move. */
+  /**
+   * Returns the replica that a request was sent to. This need not be the client's original replica,
+   * because a client can move.
+   */
   private slotAsked({ service, replica }: OperationRecord): Slot {
     for (const { name, slots } of this.world.services)
       if (name === service) return slots[replica] ?? NOWHERE;
@@ -188,7 +223,11 @@ export class EventLog implements Observer {
     if (this.undecidedLogs) this.reportConvergence(now, this.undecidedLogs);
   }
 
-  /** The measurer compares only committed data, so a replica may still hold an entry that will be overwritten. */
+  /**
+   * Logs the "converged" line once the entries in `logs` have all been committed or removed. The
+   * measurer compares only committed data, so it may report convergence while a replica still holds
+   * an entry that will be overwritten.
+   */
   private reportConvergence(now: Micros, logs: readonly LogEnd[]): void {
     this.undecidedLogs = stillUndecided(logs, this.attached!.replicas);
     if (this.undecidedLogs.length > 0) return;
@@ -232,8 +271,8 @@ export class EventLog implements Observer {
       entry.record = record;
       entry.line = null;
       if (listed.length === 0) return;
-      for (const one of listed)
-        if (!entry.listedIds.includes(one)) entry.listedIds = [...entry.listedIds, one];
+      for (const listedId of listed)
+        if (!entry.listedIds.includes(listedId)) entry.listedIds = [...entry.listedIds, listedId];
       return;
     }
     const { ownerToken } = this;
@@ -280,7 +319,7 @@ export class EventLog implements Observer {
     record: OperationRecord | undefined,
   ): EventLogEntry | null {
     const { entries, packedEntryKeys } = this;
-    const oldest = Math.max(0, packedEntryKeys.length - FOLD_REACH * this.world.services.length);
+    const oldest = Math.max(0, packedEntryKeys.length - MERGE_SEARCH_LINES * this.world.services.length);
     for (let i = packedEntryKeys.length - 1; i >= oldest; i--) {
       if (packedEntryKeys[i] !== topic) continue;
       const entry = entries[i]!;
@@ -291,7 +330,7 @@ export class EventLog implements Observer {
       )
         continue;
       if (policy.joins?.(entry.event, event, entry.record, record) === false) continue;
-      if (now - entry.lastAt > FOLD_WITHIN || !this.canMerge(event)) return null;
+      if (now - entry.lastAt > MERGE_WINDOW || !this.canMerge(event)) return null;
       return entry.ownerToken === this.ownerToken
         ? entry
         : (entries[i] = { ...entry, ownerToken: this.ownerToken });
@@ -300,8 +339,9 @@ export class EventLog implements Observer {
   }
 
   /**
-   * True if the event may be merged into an earlier log line. Commits and the starts of quorum rounds normally get a
-   * line each. Under background traffic they are merged too, or they would flood the log.
+   * Returns true if the event may be merged into an earlier log line. Commits and the starts of
+   * quorum rounds normally get a line each. Under background traffic they are merged too, or they
+   * would flood the log.
    */
   private canMerge(event: Happening): boolean {
     const { kind } = event;

@@ -1,6 +1,7 @@
 /**
- * The types of event in the event log. Events carry parameters rather than text, and the compiler checks that each type
- * has a translation.
+ * Defines the kinds of event in the event log, and the rules for merging repeated events into one
+ * line. Events carry parameters rather than text, and the compiler checks that each kind has a
+ * translation.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { LossReason, Endpoint, Slot, InterceptAction } from '../kernel/ports.ts';
@@ -20,12 +21,14 @@ type KernelFact =
   | {
       readonly kind: 'died';
       readonly why: LossReason;
-      /** The link on which the message was lost; -1 if it was lost at an endpoint. */
+      /**
+       * The index of the link on which the message was lost, or -1 if it was lost at an endpoint.
+       */
       readonly fibre: number;
       readonly messageClass: MessageClass;
       readonly from: Endpoint;
       readonly to: Endpoint;
-      /** The operation that the message served; 0 for background traffic. */
+      /** The operation that the message served, or 0 for background traffic. */
       readonly serves: OperationId;
     }
   /** The user intervened on a single message. */
@@ -40,7 +43,7 @@ type KernelFact =
   | { readonly kind: 'invoked'; readonly id: OperationId }
   | { readonly kind: 'answered'; readonly id: OperationId };
 
-/** Global findings about the run, which no single replica could know. */
+/** A finding about the run as a whole, which no single replica could know. */
 type RunFinding =
   | { readonly kind: 'contradiction'; readonly violation: FoundViolation }
   | { readonly kind: 'write-lost'; readonly write: LostWrite }
@@ -57,13 +60,17 @@ export type Happening =
   | KernelFact
   | RunFinding;
 
+/** One line of the event log, which may stand for several repeats of an event. */
 export interface LogEvent {
   readonly serial: number;
   readonly first: Micros;
   readonly last: Micros;
   /** How many times the event occurred between the times `first` and `last`. */
   readonly count: number;
-  /** The replica where the event happened; -1 for none, or for several (listed in `all`). */
+  /**
+   * The replica at which the event happened. It is -1 if there is no such replica, or if there are
+   * several, which are then listed in `all`.
+   */
   readonly slot: Slot;
   readonly event: Happening;
   /** If this log line merges several events, the indices of all the links or replicas involved. */
@@ -74,19 +81,27 @@ export interface LogEvent {
 
 type OwnRecord = OperationRecord | undefined;
 
+/** The rules for how one kind of event is merged and described in the event log. */
 export interface LogPolicy<H = Happening> {
   /**
-   * Whether to merge a repeat of this event at the same replica into the earlier log line (default: true). Events
-   * caused by the user's operations are never merged with background events.
+   * Decides whether to merge a repeat of this event at the same replica into the earlier log line.
+   * If absent, repeats are merged. Events caused by the user's operations are never merged with
+   * background events.
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
-  /** The ids of the operations that this event's log line mentions. Id 0 stands for the initial value. */
+  /**
+   * Returns the ids of the operations that this event's log line mentions. Id 0 stands for the
+   * initial value.
+   */
   readonly names?: (event: H) => readonly OperationId[];
-  /** The indexes of the links or replicas that an event concerns, so that a merged log line can list them all. */
+  /**
+   * Returns the indices of the links or replicas that an event concerns, so that a merged log line
+   * can list them all.
+   */
   readonly lists?: (event: H) => readonly number[];
-  /** Merge the same event at different replicas into one log line. */
+  /** If true, the same event at different replicas is merged into one log line. */
   readonly chorus?: true;
-  /** Merge events into one log line only if they happen at the same instant. */
+  /** If true, events are merged into one log line only if they happen at the same instant. */
   readonly atOnce?: true;
 }
 
@@ -115,7 +130,7 @@ const inRound = (a: InRound, b: InRound): boolean => a.height === b.height && a.
 type Call = { readonly callee: string; readonly act: string };
 const call = (a: Call, b: Call): boolean => a.callee === b.callee && a.act === b.act;
 
-function alike(_a: unknown, _b: unknown, was: OwnRecord, is: OwnRecord): boolean {
+function isSimilarOperation(_a: unknown, _b: unknown, was: OwnRecord, is: OwnRecord): boolean {
   return was?.op.f === is?.op.f && was?.outcome === is?.outcome && was?.why === is?.why;
 }
 
@@ -198,8 +213,8 @@ const LOG_POLICIES: {
   touched: { joins: () => false, names: ({ serves }) => [serves] },
   crashed: {},
   restarted: {},
-  invoked: { joins: alike, names: id },
-  answered: { joins: alike, names: id },
+  invoked: { joins: isSimilarOperation, names: id },
+  answered: { joins: isSimilarOperation, names: id },
   contradiction: {
     joins: (a, b) => a.violation.at === b.violation.at,
     names: ({ violation: { operations, versions } }) => [...operations, ...versions],

@@ -12,25 +12,31 @@ interface Vote {
 }
 
 export class Moments implements Observer {
-  /** Distinct times at which any replica reported a protocol event, ascending. */
+  /** The distinct times at which any replica reported a protocol event, in ascending order. */
   times = new ChunkedList<Micros>();
-  /** Times at which a replica became leader or stepped down, ascending. */
+  /** The times at which a replica became leader or stepped down, in ascending order. */
   led: readonly Micros[] = [];
-  /** When a leader was last elected, not counting the first of the run. */
+  /** When a leader was last elected, not counting the run's first election. */
   reelectedAt: Micros | null = null;
   /** True if the latest leader took over without a vote. */
   wasPromoted = false;
   /** When a Paxos proposer last lost a round to a rival. */
   contendedAt: Micros | null = null;
-  /** Times at which a user's Raft first broke one of the five safety properties, ascending. */
+  /**
+   * The times at which a user-written Raft first broke each of the five safety properties, in
+   * ascending order.
+   */
   unsafe: readonly Micros[] = [];
-  /** By slot: when it last asked for pre-votes. */
+  /** When each replica last asked for pre-votes, indexed by replica slot. */
   preVotedAt: Readonly<Record<Slot, Micros>> = {};
-  /** The last leader that stepped down because it heard no majority. */
+  /** The last leader that stepped down because it could not reach a majority. */
   lostMajority: { readonly at: Micros; readonly slot: Slot } | null = null;
   /** The last leader that stepped down because it saw a higher term. */
   deposed: Moments['lostMajority'] = null;
-  /** The last time that a replica voted for two candidates in one term. It has forgotten the first by then. */
+  /**
+   * The latest case of a replica voting for two candidates in one term. It is recorded here because
+   * the replica itself has forgotten its first vote by then.
+   */
   doubleVote: { readonly slot: Slot; readonly first: Vote; readonly second: Vote } | null = null;
   private votes: Readonly<Record<Slot, Vote>> = {};
   private lastAt: Micros = -1;

@@ -4,10 +4,14 @@ import type { Micros, OperationId } from '../model.ts';
 import { logPolicyOf } from './happenings.ts';
 import type { LogEvent, Happening } from './happenings.ts';
 
-/** The ids of the operations that a protocol event mentions. May include 0, which means "no operation". */
+/**
+ * Returns the ids of the operations that a protocol event mentions. They may include 0, which means
+ * "no operation".
+ */
 const operationsIn = (note: { readonly kind: string }): readonly OperationId[] =>
   logPolicyOf(note as Happening).names?.(note as Happening) ?? [];
 
+/** Converts a single protocol event into a line of the event log. */
 export function lineOfNote(
   { time, slot, note }: { time: Micros; slot: Slot; note: { readonly kind: string } },
   recordOf: (id: OperationId) => OperationRecord | undefined,

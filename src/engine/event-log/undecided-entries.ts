@@ -1,4 +1,7 @@
-/** Follows the entries that replicated logs hold at one moment, until each is committed or removed. */
+/**
+ * Tracks the entries that replicated logs hold at a given time, until each entry is committed or
+ * removed.
+ */
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 
 export interface LogEnd {
@@ -6,13 +9,17 @@ export interface LogEnd {
   readonly index: number;
 }
 
-/** Null unless the replica is running and keeps a replicated log. */
+/** Returns a replica's status, or null unless the replica is running and keeps a replicated log. */
 const logFactsOf = ({ protocol, state, paused }: ReplicaView) =>
   state && !paused && protocol.agreesBy === 'log' ? protocol.facts(state) : null;
 
 export const logEndsOf = (replicas: readonly ReplicaView[]): readonly LogEnd[] =>
   replicas.map((view) => ({ slot: view.slot, index: logFactsOf(view)?.lastLogIndex ?? 0 }));
 
+/**
+ * Returns the logs among `ends` that still have an uncommitted entry at or before the recorded
+ * index.
+ */
 export const stillUndecided = (
   ends: readonly LogEnd[],
   replicas: readonly ReplicaView[],

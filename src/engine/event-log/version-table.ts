@@ -3,16 +3,16 @@ import { ChunkedList } from '../history/chunked-list.ts';
 import { INITIAL } from '../model.ts';
 import type { Micros, ReplicaId, VersionId } from '../model.ts';
 
-/** The position of the initial value, and of any version that the table does not know. */
+/** The position that stands for the initial value, and for any version that is not in the table. */
 const ROOT = -1;
-/** The parent of a version that no replica has stored yet. */
+/** The placeholder for the parent of a version that no replica has stored yet. */
 const UNSTORED = -2;
 
 const newColumns = () => ({
   id: new ChunkedList<VersionId>(),
   madeAt: new ChunkedList<Micros>(),
   parent: new ChunkedList<number>(),
-  // Sets of replicas, with a bit for each.
+  // Each of these columns holds sets of replicas, as bit masks.
   has: new ChunkedList<number>(),
   had: new ChunkedList<number>(),
   acknowledged: new ChunkedList<number>(),
@@ -22,15 +22,16 @@ const newColumns = () => ({
 type Columns = ReturnType<typeof newColumns>;
 
 /**
- * A service's versions in the order in which they were made, and the replicas whose data is built on each. A long run
- * makes a great many, so they are kept as columns of numbers.
+ * A table of a service's versions in the order in which they were created. For each version, it
+ * records the replicas whose data is built on that version. A long run creates very many versions,
+ * so they are stored as columns of numbers.
  */
 export class VersionTable {
-  /** A set of replicas must fit a small integer. */
+  /** The maximum number of replicas. A bit mask of replicas must fit in a small integer. */
   static readonly MAX_REPLICAS = 30;
   private readonly columns = newColumns();
   private positions = new ByOperation<number>();
-  /** How many versions there were at the latest fault or repair. */
+  /** The number of versions that existed at the latest fault or repair. */
   private marked = 0;
 
   clone(): VersionTable {
@@ -54,14 +55,21 @@ export class VersionTable {
     return { id: this.columns.id.at(position)!, madeAt: this.columns.madeAt.at(position)! };
   }
 
-  /** Notes a fault or a repair, and returns the position of the first version after it. */
+  /**
+   * Records that a fault or a repair has happened, and returns the position of the first version
+   * after it.
+   */
   mark(): number {
     return (this.marked = this.length);
   }
 
   /**
-   * `has`: the replica's data is this version, or is built on it. `had`: it was so at some time. `late`: a fault or a
-   * repair came between the making of the version and its arrival there.
+   * Returns true if a replica has the given relation to the version at `position`:
+   * - `has`: the replica's data is this version, or is built on it.
+   * - `had`: `has` was true at some time.
+   * - `acknowledged`: the replica acknowledged the write.
+   * - `late`: a fault or a repair happened between the version's creation and its arrival at the
+   *   replica.
    */
   is(
     relation: 'has' | 'had' | 'acknowledged' | 'late',
@@ -71,12 +79,12 @@ export class VersionTable {
     return (this.columns[relation].at(position)! & (1 << replica)) !== 0;
   }
 
-  /** True if any replica has it. */
+  /** Returns true if any replica's data is the version at `position`, or is built on it. */
   isHeld(position: number): boolean {
     return this.columns.has.at(position) !== 0;
   }
 
-  /** Returns the version's position, which is a new one unless it is known. */
+  /** Adds a version unless it is already in the table, and returns its position. */
   add(id: VersionId, now: Micros): number {
     const known = id === INITIAL ? ROOT : this.positions.get(id);
     if (known !== undefined) return known;
@@ -98,13 +106,15 @@ export class VersionTable {
     if (position === undefined || acknowledged.at(position) !== 0) return;
     const all = by.reduce((set, replica) => set | (1 << replica), 0);
     acknowledged.set(position, all);
-    // A replica that holds a newer version acknowledges without storing, so this is the only sign of the arrival.
+    // Mark late arrivals here too. A replica that holds a newer version acknowledges a write
+    // without storing it, so the acknowledgement is the only evidence that the write arrived.
     if (position < this.marked) late.set(position, late.at(position)! | (all & ~had.at(position)!));
   }
 
   /**
-   * Records that `replica` replaced `before` by the version at `position`, which is built on `base`. Takes time in
-   * proportion to the versions that the replica gained or dropped.
+   * Records that `replica` replaced the version `before` with the version at `position`, which is
+   * built on `base`. The running time is proportional to the number of versions that the replica
+   * gained or dropped.
    */
   store(replica: ReplicaId, position: number, base: VersionId, before: VersionId): void {
     const { parent, has, had, late } = this.columns;

@@ -1,6 +1,8 @@
 /**
- * Remembers what the replicas forget about their writes: the log entries that were replaced, the versions that were
- * overwritten, and whose acknowledgements confirmed a write.
+ * A simulation observer that records what the replicas themselves forget about their writes: the
+ * log entries that were replaced, the versions that were overwritten, and which replicas
+ * acknowledged each write. It compares each replica's log or values before and after every step.
+ * The page uses this record to draw the replicas' logs.
  */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -22,17 +24,20 @@ import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
 import { VersionTable } from './version-table.ts';
 
-/** A fault, a repair or a change of protocol. */
+/** A fault, a repair or a change of protocol, with its position among a service's writes. */
 export interface WriteMark {
   readonly kind: 'cut' | 'repair' | 'crash' | 'restart' | 'switch';
   readonly at: Micros;
-  /** The first log index that was not committed then or, without a log, the position of the next version. */
+  /**
+   * The first log index that was uncommitted at that time. For a service without a log, it is the
+   * position of the next version.
+   */
   readonly position: number;
-  /** By replica, its log at that moment. Only the latest `MAX_MARKS` keep theirs. */
+  /** Each replica's log at that time. It is emptied for all but the latest `MAX_MARKS` marks. */
   readonly logs: readonly ReplicaLog[];
 }
 
-/** How many of the latest marks are drawn. */
+/** How many of the latest marks (faults, repairs and protocol changes) are drawn. */
 const MAX_MARKS = 8;
 
 /** Log entries that one replica removed in one step. */
@@ -43,7 +48,7 @@ interface Truncation {
   readonly entries: readonly LogEntry[];
 }
 
-/** What happened to one service since it last changed its protocol. */
+/** The record of one service's writes since the service last changed its protocol. */
 interface ServiceWrites {
   readonly marks: ChunkedList<WriteMark>;
   readonly truncations: ChunkedList<Truncation>;
@@ -51,10 +56,10 @@ interface ServiceWrites {
 }
 
 interface ReplicaWrites {
-  /** Kept while the replica is down. */
+  /** The replica's latest log. It is kept while the replica is down. */
   log: ReplicaLog;
   branch: number;
-  /** The highest index that it committed as a leader. */
+  /** The highest log index that the replica committed as a leader. */
   committed: number;
   readonly latest: Map<Key, VersionId>;
 }
@@ -101,12 +106,16 @@ export class WriteRecorder implements Observer {
     return new WriteRecorder(this.world, this);
   }
 
-  /** False for a service with more replicas than are recorded. */
+  /**
+   * Returns true if the service is fully recorded, and false if it has too many replicas for that.
+   */
   covers(service: number): boolean {
     return this.world.services[service]!.slots.length <= VersionTable.MAX_REPLICAS;
   }
 
-  /** Call at the start and on every clone. */
+  /**
+   * Connects the recorder to its simulation's replicas. Call this at the start and on every clone.
+   */
   attach(views: readonly ReplicaView[]): void {
     this.views = views;
   }
@@ -115,7 +124,7 @@ export class WriteRecorder implements Observer {
     return this.services[service]!;
   }
 
-  /** The marks that still have their logs, oldest first. */
+  /** Returns the latest marks, oldest first. Only these marks still have their logs. */
   latestMarks(service: number): WriteMark[] {
     const { marks } = this.services[service]!;
     const length = Math.min(marks.length, MAX_MARKS);
@@ -132,7 +141,8 @@ export class WriteRecorder implements Observer {
     const { protocol, state } = view;
     const log = protocol.log?.(state);
     if (log) this.compareLog(now, view, log);
-    // A user's protocol reports no events, and its commit index may fall at a restart.
+    // A user-written protocol reports no commit events, so read its commit index directly. Keep the
+    // maximum, because that index may fall at a restart.
     if (log && protocol.agreesBy !== 'log') {
       const replica = this.replicas[slot]!;
       replica.committed = Math.max(replica.committed, protocol.facts(state).commitIndex);
@@ -150,7 +160,8 @@ export class WriteRecorder implements Observer {
     if (note.kind === 'committed') this.replicas[slot]!.committed = note.index;
     else if (note.kind === 'acknowledged' || note.kind === 'paxos-chosen')
       versions.acknowledge(note.operation, note.by);
-    // A write can be acknowledged by replicas that hold a newer version, and never be stored.
+    // Add a version as soon as it is coordinated. Replicas that hold a newer version may
+    // acknowledge it without ever storing it.
     else if (note.kind === 'coordinated' && note.phase === 'write' && isOfClient(note.operation))
       versions.add(note.operation, now);
   }
@@ -203,7 +214,8 @@ export class WriteRecorder implements Observer {
     const { entries, first, length } = log;
     replica.log = { entries, first, length };
     if (old.entries === entries && old.length < length) return;
-    // A forced failover replaces the log by a snapshot, which only lists its operations.
+    // If the log has moved to another branch, compare by operation id. A forced failover replaces
+    // the log with a snapshot, which lists only its operations.
     const branch = branchOf(view);
     const retained =
       branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
@@ -233,9 +245,11 @@ export class WriteRecorder implements Observer {
     const id = held?.value.id ?? INITIAL;
     if (id === before || !isOfClient(id)) return;
     latest.set(key, id);
-    // A blind write is built on whatever its first replica held.
+    // A write that read no version counts as built on whatever the first replica to store it held
+    // before.
     const base = held?.seen?.id ?? before;
-    // After a change of protocol, a replica may start from a version whose base another replica has yet to report.
+    // Make sure that the base version is in the table. After a change of protocol, a replica may
+    // start from a version whose base no replica has reported yet.
     if (isOfClient(base)) versions.add(base, now);
     versions.store(view.id, versions.add(id, now), base, before);
   }

@@ -6,8 +6,9 @@ export interface TreeBlock {
   readonly height: number;
   /** The host that mined or proposed this block. */
   readonly producer: string;
-  /** The number of writes in this block. `userClients` lists the user-controlled clients that sent them. */
+  /** The number of writes in this block. */
   readonly writeCount: number;
+  /** The user-controlled clients that sent writes in this block. */
   readonly userClients: readonly string[];
 }
 
@@ -20,8 +21,11 @@ export interface BlockTree {
   })[];
 }
 
-/** Limits the blocks sent to the UI. Those more than this many blocks below the shortest chain's tip are left out. */
-const HEIGHTS = 60;
+/**
+ * How many blocks below the shortest chain's tip are still sent to the UI. Older blocks are left
+ * out.
+ */
+const MAX_DEPTH = 60;
 
 /** Returns the recent blocks of a service's running replicas, and each replica's chain tip and status. */
 export function blockTreeOf(
@@ -31,7 +35,7 @@ export function blockTreeOf(
   const running = [...simulation.blocks(service)];
   if (running.length === 0) return {};
   const { clients, services } = simulation.scenario;
-  const lowest = Math.min(...running.map(([, { chain }]) => chain.length)) - HEIGHTS;
+  const lowest = Math.min(...running.map(([, { chain }]) => chain.length)) - MAX_DEPTH;
   const blocks: Record<number, TreeBlock> = {};
   const replicas = running.map(([host, { chain, others, ...standing }]) => {
     for (const { requests, by, ...block } of [...chain, ...others]) {

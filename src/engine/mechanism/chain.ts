@@ -1,4 +1,7 @@
-/** The blocks of a service that keeps a chain, and what the phones were told about their writes. */
+/**
+ * Computes the data of the blockchain view: a service's blocks, and the results of the user's
+ * writes.
+ */
 import type { Faults } from '../simulation/simulation.ts';
 import { blockTreeOf } from './block-tree.ts';
 import type { BlockTree } from './block-tree.ts';
@@ -8,16 +11,19 @@ import type { MechanismSource, ShownRequest } from './source.ts';
 export interface ChainSnapshot {
   readonly view: 'chain';
   readonly tree: BlockTree;
-  /** The sides of the partition, or one group of all hosts. */
+  /**
+   * The hosts on each side of the current partition, or a single group of all hosts if there is no
+   * partition.
+   */
   readonly groups: readonly { readonly hosts: readonly string[] }[];
   readonly faults: Pick<Faults, 'blocked'>;
-  /** Each phone's latest write. */
+  /** The latest write of each user-controlled client. */
   readonly writes: readonly ShownRequest[];
   readonly partition: 'cut' | 'repaired' | null;
   readonly lostWrites: number;
 }
 
-/** Null unless a running replica has blocks. */
+/** Returns the blockchain view's data, or null if no running replica has blocks. */
 export function chainOf(source: MechanismSource): ChainSnapshot | null {
   const { simulation, service } = source;
   const { blockTree: tree } = blockTreeOf(simulation, service);
@@ -26,14 +32,14 @@ export function chainOf(source: MechanismSource): ChainSnapshot | null {
   const sides =
     partition?.until === null ? partition.sides : [simulation.scenario.services[service]!];
   const latest = new Map(
-    select(source, { manual: true, operation: 'write' }).map((one) => [one.client, one]),
+    select(source, { manual: true, operation: 'write' }).map((write) => [write.client, write]),
   );
   return {
     view: 'chain',
     tree,
     groups: sides.map(({ hosts }) => ({ hosts })),
     faults: { blocked: simulation.faults.blocked },
-    writes: [...latest.values()].map((one) => shownRequest(simulation, one)),
+    writes: [...latest.values()].map((write) => shownRequest(simulation, write)),
     partition: partition && (partition.until === null ? 'cut' : 'repaired'),
     lostWrites: simulation.requests.lostWrites.length,
   };

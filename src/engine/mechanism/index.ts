@@ -1,4 +1,4 @@
-/** This folder's part of ../internal.ts. */
+/** The exports of this folder that ../internal.ts re-exports to the rest of the app. */
 export { blockTreeOf, type BlockTree, type TreeBlock } from './block-tree.ts';
 export type { ChainSnapshot } from './chain.ts';
 export type { LanesSnapshot, RequestLane } from './lanes.ts';

@@ -1,4 +1,6 @@
-/** A lane's outcomes over time. */
+/**
+ * Summarises the outcomes of a group of requests over time, for one row (lane) of the `lanes` view.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { resultsOf } from '../reading/results.ts';
@@ -8,16 +10,22 @@ import type { MechanismSource } from './source.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
 export interface LaneInterval {
-  /** Of the requests sent in it. */
+  /** The results of the requests that were sent during the interval. */
   readonly counts: ResultCounts;
-  /** The host that last answered, or the one that the clients or the votes have moved to since. */
+  /**
+   * The host that serves the requests. This is the host that last answered, unless the clients or
+   * the voting rights have since moved to another host.
+   */
   readonly host: string | null;
   readonly isCutOff: boolean;
 }
 
 const INTERVALS = 20;
 
-/** Divides the time from `since` until now into equal intervals. */
+/**
+ * Divides the time from `since` until now into equal intervals, and summarises the requests in
+ * each.
+ */
 export function intervalsOf(
   { simulation }: MechanismSource,
   requests: readonly OperationRecord[],
@@ -30,9 +38,10 @@ export function intervalsOf(
   for (const request of requests)
     groups[Math.floor((request.invokedAt - since) / length)]!.push(request);
   const handovers = playedInterventions(simulation.scenario, simulation.played)
-    .filter((one) => one.kind === 'members')
+    .filter((intervention) => intervention.kind === 'members')
     .toSorted((a, b) => a.at - b.at);
-  // No reply says where an unanswered write was due, but a change of voters does.
+  // Returns the first voter of the latest membership change before a request. An unanswered write
+  // has no reply that names its host, so this voter is used instead.
   const voterFor = ({ service, invokedAt }: OperationRecord) =>
     handovers.findLast(
       (handover) => handover.at <= invokedAt && (handover.service ?? service) === service,
@@ -40,11 +49,11 @@ export function intervalsOf(
   let asked: string | null = null;
   let host: string | null = null;
   return groups.map((own, at) => {
-    for (const one of own) {
-      if (one.outcome === 'ok' || hostOf(simulation, one) !== asked)
-        host = answererOf(simulation, one);
-      else if (one.op.f !== 'read' && isUnanswered(one)) host = voterFor(one) ?? host;
-      asked = hostOf(simulation, one);
+    for (const request of own) {
+      if (request.outcome === 'ok' || hostOf(simulation, request) !== asked)
+        host = answererOf(simulation, request);
+      else if (request.op.f !== 'read' && isUnanswered(request)) host = voterFor(request) ?? host;
+      asked = hostOf(simulation, request);
     }
     return {
       counts: count(own),

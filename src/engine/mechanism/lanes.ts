@@ -1,4 +1,6 @@
-/** Lanes that each sum up many requests. */
+/**
+ * Computes the data of the `lanes` view, in which each row (lane) summarises a group of requests.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { resultsOf } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
@@ -13,17 +15,26 @@ import { MAX_ROWS } from './types.ts';
 import type { LanesMechanism } from './types.ts';
 
 export interface RequestLane {
-  /** The `id` of a lane of the binding, or a region. */
+  /**
+   * The lane's `id` in the view's configuration or, if the configuration lists no lanes, the name
+   * of a region.
+   */
   readonly name: string;
-  /** The one that took the median time, or else the latest. */
+  /**
+   * A typical request: the successful request with the median latency or, if none succeeded, the
+   * latest request.
+   */
   readonly request: ShownRequest | null;
-  /** Of all the requests that the lane stands for. */
+  /** The results of all the requests in the lane. */
   readonly counts: ResultCounts;
-  /** The violations other than stale reads. */
+  /** The number of consistency violations other than stale reads. */
   readonly anomalies: number;
-  /** True if the request went to the smaller side of a partition that still lasts. */
+  /** True if `request` went to the minority side of a partition that is still active. */
   readonly isCutOff: boolean;
-  /** What the lane's latest stale read returned, and the confirmed write that it missed, if that was a plain one. */
+  /**
+   * The lane's latest stale read, and the value of the confirmed write that it missed. It is null
+   * if there is no such read, or if the missed write was not a plain overwrite.
+   */
   readonly missed: { readonly read: ShownRequest; readonly newest: ShownValue } | null;
   readonly intervals: readonly LaneInterval[];
 }
@@ -51,7 +62,10 @@ function groupsOf(source: MechanismSource, mechanism: LanesMechanism): Group[] {
     .filter(([, own]) => own.length > 0);
 }
 
-/** By nearest rank among those that succeeded, as in the reading `latency`. */
+/**
+ * Returns the successful request with the median latency. Uses the nearest-rank method, as the
+ * `latency` measure does.
+ */
 function medianOf(requests: readonly OperationRecord[]): OperationRecord | undefined {
   const ok = requests.filter(({ outcome }) => outcome === 'ok');
   return ok.toSorted((a, b) => latencyOf(a) - latencyOf(b))[Math.ceil(ok.length / 2) - 1];

@@ -1,4 +1,7 @@
-/** The work that the busiest machine was asked for over time, and what became of the requests sent meanwhile. */
+/**
+ * Computes the data of the `load` view: the work that was offered to the busiest machine over time,
+ * and the results of the requests that were sent during that time.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -10,7 +13,10 @@ import type { MechanismSource } from './source.ts';
 import { MAX_ROWS } from './types.ts';
 import type { LoadMechanism } from './types.ts';
 
-/** Service time as a share of the time that passed. A sum above 1 is more than the machine can do. */
+/**
+ * A machine's load by kind of work, each as processing time divided by elapsed time. A sum above 1
+ * means that the machine is overloaded.
+ */
 export type Load = Record<'requests' | 'replication' | 'checks', number>;
 
 export type LoadResult =
@@ -22,24 +28,34 @@ type Counts = Partial<Record<LoadResult, number>>;
 
 export interface LoadSnapshot {
   readonly view: 'load';
-  /** The time axis, and the length of one column on it. */
+  /** The start of the time axis. */
   readonly from: Micros;
+  /** The length of the time axis. */
   readonly span: Micros;
+  /** The length of one column on the time axis. */
   readonly step: Micros;
   readonly now: Micros;
   readonly ceiling: number;
-  /** Where a policy first changed a replica's level. */
+  /**
+   * The region in which a policy first changed a replica's consistency level, or null if none has.
+   */
   readonly adaptedIn: string | null;
-  /** How many replicas each place's latest answered request heard from. Empty unless a policy can change that. */
+  /**
+   * For each region, how many replicas took part in answering its latest successful request. The
+   * list is empty unless the service has a policy that can change this number.
+   */
   readonly levels: readonly {
     readonly place: string;
     readonly asked: number;
     readonly of: number;
   }[];
-  /** Each is of the machine that was the busiest then. */
+  /** The load in each time column, taken from the machine that was busiest during that column. */
   readonly columns: readonly Load[];
   readonly events: readonly { readonly kind: 'cut' | 'repair' | 'policy'; readonly at: Micros }[];
-  /** The requests, by the column in which they were sent. */
+  /**
+   * The results of each group of requests, counted by the time column in which the requests were
+   * sent.
+   */
   readonly lanes: readonly {
     readonly id: string | null;
     readonly columns: readonly Counts[];
@@ -51,14 +67,17 @@ type Axis = Pick<LoadSnapshot, 'from' | 'span' | 'step'>;
 
 const MAX_COLUMNS = 20;
 const USUAL_CEILING = 1.6;
-const LEAST_SPAN = 10 * SECOND;
-/** A smaller share of a column holds too few inputs to give a rate. */
-const LEAST_MEASURED = 0.3;
+const MIN_SPAN = 10 * SECOND;
+/**
+ * The fraction of a column's time that must have passed before the column is drawn. A smaller
+ * fraction has too few samples to give a rate.
+ */
+const MIN_ELAPSED_FRACTION = 0.3;
 
 function axisOf({ simulation }: MechanismSource, mechanism: LoadMechanism): Axis {
   const wanted = timeOf(mechanism.from ?? 0, simulation);
   const from = wanted > simulation.now ? 0 : wanted - (wanted % SECOND);
-  let span = Math.max(SECOND, mechanism.span ?? LEAST_SPAN);
+  let span = Math.max(SECOND, mechanism.span ?? MIN_SPAN);
   while (from + span < simulation.now) span *= 2;
   return { from, span, step: SECOND * Math.ceil(span / SECOND / MAX_COLUMNS) };
 }
@@ -69,7 +88,7 @@ function machinesOf(
   { from, step }: Axis,
 ) {
   const { scenario, congestion, now } = simulation;
-  const length = Math.max(0, Math.ceil((now - from) / step - LEAST_MEASURED));
+  const length = Math.max(0, Math.ceil((now - from) / step - MIN_ELAPSED_FRACTION));
   const services = Object.keys(scenario.services).filter((id) => matches(service, id));
   return services.flatMap((id) =>
     [...replicasOf(simulation, id)].map(([host, replica]) => {
@@ -85,7 +104,8 @@ function machinesOf(
         const passed = Math.min(step, now - from - at * step);
         column.requests += (work.writes + work.replies) / passed;
         column.replication += work.replication / passed;
-        // Where phones check on their payments, that is what a read is.
+        // In a service whose clients check the status of their payments, count reads as status
+        // checks.
         column[scenario.services[id]!.checks ? 'checks' : 'requests'] += work.reads / passed;
       }
       return { host, slot: replica.slot, columns };
@@ -96,11 +116,11 @@ function machinesOf(
 function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step }: Axis) {
   const { flows, now } = source.simulation;
   const { resultOf } = resultsOf(source.simulation);
-  const statusOf = (one: OperationRecord): LoadResult => {
-    const result = resultOf(one);
+  const statusOf = (request: OperationRecord): LoadResult => {
+    const result = resultOf(request);
     if (result === 'declined' || result === 'atRisk' || result === 'lost') return 'ok';
-    if (one.why === 'breaker-open') return 'breaker';
-    const inquiry = result === 'timedOut' && flows?.inquiry(one.id);
+    if (request.why === 'breaker-open') return 'breaker';
+    const inquiry = result === 'timedOut' && flows?.inquiry(request.id);
     if (!inquiry) return result;
     return inquiry.outcome === null ? 'pending' : 'late';
   };
@@ -108,11 +128,11 @@ function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step
   return (mechanism.lanes ?? [null]).map((lane) => {
     const columns = Array.from({ length: 1 + Math.floor((now - from) / step) }, (): Counts => ({}));
     const counts: Counts = {};
-    for (const one of select(source, { ...mechanism, from, ...lane })) {
-      const column = columns[Math.floor((one.invokedAt - from) / step)];
-      if (!column || taken.has(one.id)) continue;
-      taken.add(one.id);
-      const status = statusOf(one);
+    for (const request of select(source, { ...mechanism, from, ...lane })) {
+      const column = columns[Math.floor((request.invokedAt - from) / step)];
+      if (!column || taken.has(request.id)) continue;
+      taken.add(request.id);
+      const status = statusOf(request);
       for (const tally of [column, counts]) tally[status] = (tally[status] ?? 0) + 1;
     }
     return { id: lane?.id ?? null, columns, counts };

@@ -1,4 +1,7 @@
-/** The phones' latest two writes, and the replicas that put them in order, if any do. */
+/**
+ * Computes the data of the `order` view: the user's latest two writes, and whether any replicas put
+ * them in order.
+ */
 import { amountOf } from '../model.ts';
 import { roundTripsOf } from './round-trips.ts';
 import type { RoundTrips } from './round-trips.ts';
@@ -10,12 +13,19 @@ export interface OrderSnapshot {
   readonly writers: readonly (RoundTrips & {
     readonly request: ShownRequest;
     readonly place: string;
-    /** What it was told that it has paid. */
+    /** The amount that was confirmed to this writer as paid. */
     readonly paid: number;
   })[];
-  /** `apart`: each takes its turn among replicas that the other never asks. Null before any replica is asked. */
+  /**
+   * How the writes are ordered: not at all (`nobody`), by a shared set of replicas (`together`), or
+   * each by its own disjoint set of replicas (`apart`). It is null until a replica has been
+   * contacted.
+   */
   readonly orderedBy: 'nobody' | 'together' | 'apart' | null;
-  /** The highest balance that a payer saw. Null until one has, and unless all the writes are payments. */
+  /**
+   * The highest balance that a payer read. It is null if no payer has read the balance yet, or if a
+   * write is not a payment.
+   */
   readonly balance: number | null;
 }
 

@@ -1,4 +1,7 @@
-/** Where the requests are: not sent yet, waiting, turned away or answered. */
+/**
+ * Computes the data of the `queue` view, which counts requests by their state: not sent yet,
+ * waiting, rejected or answered.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { UnsentRequest } from '../history/request-log.ts';
 import { SECOND, amountOf } from '../model.ts';
@@ -30,27 +33,36 @@ export type QueuePlace = keyof typeof NO_REQUESTS;
 
 export interface QueueSnapshot {
   readonly view: 'queue';
-  /** Each request is in exactly one place. */
+  /** The number of requests in each state. Each request is counted exactly once. */
   readonly counts: Readonly<Record<QueuePlace, number>>;
   readonly isFull: boolean;
-  /** Requests a second that the waiting room lets in; 0 if it sets no limit. */
+  /** How many requests per second the waiting room admits, or 0 if it sets no limit. */
   readonly admissionRate: number;
   readonly retried: number;
-  /** The retries that were debited although an earlier try had been. Null unless the mechanism asks for them. */
+  /**
+   * The number of retries that were debited although an earlier attempt had already been debited.
+   * It is null unless the view's configuration asks for it.
+   */
   readonly repeatedDebits: number | null;
-  /** Null if each client asks only once, so that a request is a person. */
+  /**
+   * The current request rate and its history. It is null if each client sends only one request, in
+   * which case each request represents one person.
+   */
   readonly load: {
     readonly requests: number;
     readonly statusChecks: number;
-    /** From the first request until now, in equal stretches of time. */
+    /** The request counts in equal time intervals, from the first request until now. */
     readonly bars: readonly { answered: number; unanswered: number; waiting: number }[];
   } | null;
-  /** For seats or pieces: what each service had and has confirmed as sold. */
+  /**
+   * Each service's stock and the amount that it has confirmed as sold. The list is empty unless the
+   * key holds seats or pieces.
+   */
   readonly stock: readonly { host: string; size: number; sold: number }[];
 }
 
 const LOAD_BARS = 32;
-/** A queue counts as full for this long after it turned a request away. */
+/** How long a queue counts as full after it has rejected a request. */
 const FULL_FOR: Micros = 250_000;
 
 function stockOf(source: MechanismSource, { service = source.service }: QueueMechanism) {
@@ -95,19 +107,20 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   const requests = select(source, mechanism);
   const from = timeOf(mechanism.from ?? 0, simulation);
   const retrying = new Set(congestion.retrying);
-  // A client that retries under a new id has no open request between its tries.
+  // Find the latest request of each retrying client. A client that retries under a new id has no
+  // open request between its attempts.
   const latest = new Map(
     requests
       .filter(({ client }) => retrying.has(client))
       .map((request) => [request.client, request]),
   );
   const { resultOf } = resultsOf(simulation);
-  const placeOf = (one: OperationRecord): QueuePlace => {
-    if (latest.get(one.client) === one && (!one.outcome || isUnanswered(one))) return 'retrying';
-    if (one.outcome === null) return 'waiting';
-    if (one.outcome === 'failed') return one.why === 'breaker-open' ? 'breaker' : 'refused';
-    if (one.outcome !== 'unknown') return resultOf(one) === 'stale' ? 'stale' : one.outcome;
-    const inquiry = flows?.inquiry(one.id);
+  const placeOf = (request: OperationRecord): QueuePlace => {
+    if (latest.get(request.client) === request && (!request.outcome || isUnanswered(request))) return 'retrying';
+    if (request.outcome === null) return 'waiting';
+    if (request.outcome === 'failed') return request.why === 'breaker-open' ? 'breaker' : 'refused';
+    if (request.outcome !== 'unknown') return resultOf(request) === 'stale' ? 'stale' : request.outcome;
+    const inquiry = flows?.inquiry(request.id);
     return inquiry ? (inquiry.outcome === null ? 'pending' : 'late') : 'timedOut';
   };
   const isSelected = scenario.clients.map(
@@ -133,11 +146,12 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   const counts = { ...NO_REQUESTS, waitingRoom: queued.length };
   const { skipped } = simulation.requests.log;
   for (let at = 0; at < skipped.length; at++) if (isShown(skipped.at(at)!)) counts.notSent++;
-  // A retry under a new id is not another customer, so only the latest try counts.
+  // Count only the latest attempt of each request, because a retry under a new id is not another
+  // customer.
   const latestTries = new Map(
     requests.map((request) => [simulation.firstTry(request.id) ?? request.id, request]),
   );
-  for (const one of latestTries.values()) counts[placeOf(one)]++;
+  for (const attempt of latestTries.values()) counts[placeOf(attempt)]++;
   if (asksOnce) {
     const asked = new Set([...simulation.history, ...queued].map(({ client }) => client));
     counts.notAsked = crowd.filter(({ client }) => !asked.has(client)).length;

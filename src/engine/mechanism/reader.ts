@@ -1,3 +1,9 @@
+/**
+ * The entry point for mechanism views: the pictures that explain how a system works, such as its
+ * queue, its logs or its load. `MechanismReader` turns a view's configuration (a `Mechanism`) and a
+ * simulation into a snapshot, which is plain data that the page draws.
+ */
+
 import type { Key } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { chainOf } from './chain.ts';
@@ -28,7 +34,7 @@ import type { Mechanism } from './types.ts';
 import { valuesOf } from './values.ts';
 import type { ValuesSnapshot } from './values.ts';
 
-/** What a view draws at one moment. Its size does not grow with the run. */
+/** The data that a view draws at one point in time. Its size does not grow with the run. */
 export type MechanismSnapshot =
   | ChainSnapshot
   | LoadSnapshot
@@ -47,14 +53,17 @@ export interface MechanismQuery {
   readonly mechanism: Mechanism | DiagramView;
   readonly service: string;
   readonly key: Key;
-  /** How many writes fit side by side. */
+  /** How many write columns fit side by side on the screen. */
   readonly columns?: number;
 }
 
-/** Takes snapshots of one run. A run with other interventions needs a new reader. */
+/**
+ * Computes view snapshots for one run, and caches what it reads from the run's past. A run with
+ * different interventions needs a new reader.
+ */
 export class MechanismReader {
   private readonly replay: Replay;
-  /** By view, since several may be on screen. */
+  /** A separate cache for each kind of view, since several views may be on screen at once. */
   private readonly caches = new Map<string, Map<string, unknown>>();
 
   constructor(replay: Replay) {

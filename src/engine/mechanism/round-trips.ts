@@ -1,4 +1,7 @@
-/** Replays one request to find which replicas it asked, and which it waited for. */
+/**
+ * Replays one request to find out which replicas its coordinator contacted, and which it waited
+ * for.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Flight } from '../kernel/ports.ts';
 import { isReply } from '../diagram/messages.ts';
@@ -8,20 +11,25 @@ import { replicasOf, hostOf } from './source.ts';
 import type { MechanismSource } from './source.ts';
 
 export interface RoundTrips {
-  /** True once it has asked another replica. */
+  /** True once the coordinator has sent a message to another replica. */
   readonly hasAsked: boolean;
-  /** The key's replicas, and those that answered in the last round before the client was answered. */
+  /** The number of replicas of the key. */
   readonly replicas: number;
+  /** The number of replicas that answered in the last round before the client got its reply. */
   readonly heard: number;
-  /** The hosts that Paxos asked for a turn. */
+  /** The hosts that took part in a Paxos Prepare round for the request. */
   readonly askedForTurn: readonly string[];
 }
 
-/** Bounds on the replay of one request. */
+/** The longest time for which one request is replayed. */
 const MAX_TRACED: Micros = 5 * SECOND;
+/** How long the replay continues after the request has been answered. */
 const AFTER_ANSWER: Micros = 200_000;
 
-/** The messages between replicas for `record`, and its reply. Each call replays only the time that is new. */
+/**
+ * Returns the messages that replicas sent for `record`, including the reply to the client. The
+ * replay is cached, so each call simulates only the time that is new.
+ */
 function messagesOf(
   { simulation, replay, cached }: MechanismSource,
   record: OperationRecord,
@@ -40,7 +48,8 @@ function messagesOf(
   while (past.now < end) {
     replay.advance(past, Math.min(end, Math.max(past.now + 1, past.nextAt())));
     for (const flight of past.flights(1)) {
-      // Raft may send a write in a batch that is named after another request.
+      // Also match Raft batches that carry the write, because a batch may be attributed to another
+      // request.
       const isBatch = flight.kind === 'append-entries' && flight.carries.includes(id);
       const isBatchReply = flight.kind === 'append-entries-reply' && causes.has(flight.cause);
       if (isBatch) causes.add(flight.cause);
@@ -64,8 +73,8 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
     replicas.get(entry)!.slot;
   const sent = messages.filter(({ from }) => from === coordinator);
   const decidedAt =
-    sent.find((one) => one.to < 0 || (isReply(one) && one.to !== coordinator))?.sentAt ?? Infinity;
-  const outgoing = sent.filter((one) => one.to >= 0 && !isReply(one));
+    sent.find((message) => message.to < 0 || (isReply(message) && message.to !== coordinator))?.sentAt ?? Infinity;
+  const outgoing = sent.filter((message) => message.to >= 0 && !isReply(message));
   const lastRound = outgoing.findLast(({ sentAt }) => sentAt < decidedAt)?.kind;
   const questions = outgoing.filter(({ sentAt }) => sentAt < decidedAt);
   const wasAnswered = ({ to, dueAt, death }: Flight): boolean => {
@@ -79,7 +88,7 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
     return !death && !!reply && !reply.death && reply.dueAt <= Math.min(now, decidedAt);
   };
   const ownAt = questions.findLast(({ kind }) => kind === lastRound)?.sentAt ?? decidedAt;
-  // The coordinator asks itself without a message.
+  // The coordinator's own replica answers without a message, so infer whether it was asked.
   const hasAskedItself = ownAt <= now && (outcome !== 'failed' || questions.length > 0);
   const wasHeard = (host: string): boolean => {
     const { slot } = replicas.get(host)!;

@@ -105,7 +105,10 @@ function* problemsOf({ mechanism }: Bound, ids: Ids, path: string) {
   }
 }
 
-/** Finds unknown and repeated names in the mechanisms of a system and its demos. */
+/**
+ * Yields a problem for each unknown or repeated name in the view configurations (mechanisms) of a
+ * system, its exercise and its demos.
+ */
 export function* mechanismProblems(
   system: Bound & { readonly tries?: readonly Bound[] },
   ids: Ids,

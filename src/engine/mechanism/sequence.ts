@@ -1,4 +1,4 @@
-/** The views that are space-time diagrams. */
+/** Computes the data of the views that are drawn as space-time diagrams. */
 import { detailsOf } from '../diagram/details.ts';
 import type { PartDetails } from '../diagram/details.ts';
 import { diagramOf, diagramOfTrace, recordTrace } from '../diagram/diagram.ts';
@@ -10,7 +10,10 @@ import { select } from './source.ts';
 import type { MechanismSource } from './source.ts';
 import type { LanesMechanism, SequenceMechanism } from './types.ts';
 
-/** What the page itself asks for. No file holds it. */
+/**
+ * The configuration of a space-time diagram that the page itself requests. Unlike the other views,
+ * it never appears in a file.
+ */
 export interface DiagramView extends Pick<DiagramQuery, 'about' | 'shows'> {
   readonly view: 'diagram';
   readonly selected?: DiagramPart;
@@ -19,11 +22,17 @@ export interface DiagramView extends Pick<DiagramQuery, 'about' | 'shows'> {
 export interface DiagramSnapshot {
   readonly view: 'diagram';
   readonly diagrams: readonly Diagram[];
-  /** Set if the axis is true. */
+  /** The length of the time axis. It is set only if the axis is drawn to scale. */
   readonly span?: Micros;
-  /** Set if the second diagram is the same run without this client's requests. */
+  /**
+   * The client whose requests are left out of the second diagram, which otherwise shows the same
+   * run.
+   */
   readonly without?: string;
-  /** The replicas that were sent a request, and have received the same messages in both diagrams. */
+  /**
+   * The replicas that have received messages, and have received exactly the same messages in both
+   * diagrams.
+   */
   readonly alike?: readonly string[];
   readonly details?: PartDetails | null;
 }
@@ -38,7 +47,11 @@ export function diagramViewOf(source: MechanismSource, view: DiagramView): Diagr
 
 const MAX_FOLLOWED = 5;
 
-/** `lanes` is a diagram where it follows the phones' requests, or any one request to its replicas. Otherwise null. */
+/**
+ * Returns a space-time diagram to show in place of the `lanes` view, if that view follows the
+ * user's own requests or follows single requests to their replicas. Returns null if the view should
+ * be drawn as summary rows.
+ */
 export function followedIn(
   source: MechanismSource,
   mechanism: LanesMechanism,
@@ -47,12 +60,13 @@ export function followedIn(
   if (by === 'median' || by === 'time' || (lanes && by !== 'replica')) return null;
   const groups = (lanes ?? [{}]).map((lane) => select(source, { ...mechanism, ...lane }));
   const manual = groups.flat().filter(({ byHand }) => byHand);
-  // A request of the traffic stays for a second, so that it can be read.
+  // For background traffic, choose a request that ended before the latest whole second, so that the
+  // diagram changes only once a second and can be read.
   const second = source.simulation.now - (source.simulation.now % SECOND);
   const others =
     by === 'replica'
       ? groups.flatMap(
-          (own) => own.findLast((one) => one.outcome && one.finishedAt <= second) ?? [],
+          (own) => own.findLast((request) => request.outcome && request.finishedAt <= second) ?? [],
         )
       : [];
   const about = (manual.length > 0 ? manual : others).slice(-MAX_FOLLOWED).map(({ id }) => id);
@@ -60,7 +74,10 @@ export function followedIn(
   return about.length > 0 || isEmpty ? diagramViewOf(source, { view: 'diagram', about }) : null;
 }
 
-/** What a replica has been delivered so far. */
+/**
+ * Returns a string that lists the messages delivered to a replica so far, for comparing two
+ * diagrams.
+ */
 const inputsOf = ({ messages }: Diagram, lane: number): string =>
   messages
     .filter(({ to, end }) => to === lane && end === 'arrived')

@@ -1,4 +1,7 @@
-/** What the views read from a run. */
+/**
+ * Shared helpers with which the mechanism views (the pictures that explain how a system works) read
+ * a run.
+ */
 import type { Replay } from '../diagram/recording.ts';
 import { shownValue } from '../diagram/values.ts';
 import type { ShownValue } from '../diagram/values.ts';
@@ -15,11 +18,15 @@ import type { MechanismFilter } from './types.ts';
 
 export interface MechanismSource {
   readonly simulation: Simulation;
-  /** The service and key on display. */
+  /** The service that the page is showing. */
   readonly service: string;
+  /** The key that the page is showing. */
   readonly key: Key;
   readonly replay: Replay;
-  /** Keeps what was read from the past, for as long as each snapshot asks for it. */
+  /**
+   * A cache for data that is read from the run's past. An entry is kept for as long as each new
+   * snapshot asks for it.
+   */
   readonly cached: <T>(name: string, compute: () => T) => T;
 }
 
@@ -32,11 +39,15 @@ export interface ShownRequest {
   readonly op: Operation;
   readonly result: RequestResult;
   readonly why: Why | undefined;
-  /** Until the answer, or until now. */
+  /** The time from the request to its answer, or to now if there is no answer yet. */
   readonly latency: Micros;
   readonly seen: ShownValue | null;
 }
 
+/**
+ * Returns the requests that match `filter`. By default, these are the requests to the service that
+ * the page is showing.
+ */
 export const select = ({ simulation, service }: MechanismSource, filter: MechanismFilter) =>
   selectOperations(simulation, { service, ...filter });
 
@@ -49,13 +60,16 @@ export const isConfirmedWrite = ({ op, outcome }: OperationRecord): boolean =>
 export const hostOf = ({ scenario }: Simulation, { service, replica }: OperationRecord): string =>
   scenario.services[service]!.hosts[replica]!;
 
-/** The phone that sent a request. Null for the traffic's. */
+/**
+ * Returns the id of the user-controlled client that sent a request, or null if the request is
+ * background traffic.
+ */
 export function phoneOf({ scenario }: Simulation, { byHand, client }: OperationRecord) {
   const { id, workload } = scenario.clients[client]!;
   return byHand && !workload ? id : null;
 }
 
-/** The host that answered a request, which is the leader if it was forwarded. */
+/** Returns the host that answered a request. If the request was forwarded, this is the leader. */
 export function answererOf(simulation: Simulation, record: OperationRecord): string {
   const [only, ...others] = record.reply?.answeredBy ?? [];
   return hostOf(
@@ -64,13 +78,13 @@ export function answererOf(simulation: Simulation, record: OperationRecord): str
   );
 }
 
-/** The hosts that the latest answered one of `requests` heard from. */
+/** Returns the hosts that took part in answering the latest successful request among `requests`. */
 export function lastAsked(simulation: Simulation, requests: readonly OperationRecord[]): string[] {
   const last = requests.findLast(({ outcome }) => outcome === 'ok');
   return last?.reply?.answeredBy.map((replica) => hostOf(simulation, { ...last, replica })) ?? [];
 }
 
-/** The operations that the checker has blamed so far. */
+/** Returns the ids of the operations that the checker has so far found to violate consistency. */
 export function blamedIn({ requests }: Simulation): ReadonlySet<OperationId> {
   const found = requests.measurer.foundViolations;
   return new Set(Array.from({ length: found.length }, (_, at) => found.at(at)!.blame));
@@ -92,7 +106,7 @@ export function shownRequest(simulation: Simulation, record: OperationRecord): S
   };
 }
 
-/** A service's replicas, by host. */
+/** Returns a service's replicas, keyed by host id. */
 export function replicasOf({ scenario, replicas }: Simulation, service: string) {
   const index = Object.keys(scenario.services).indexOf(service);
   return new Map<string, ReplicaView>(
@@ -107,7 +121,11 @@ export function regionOf({ scenario: { hosts, sites } }: Simulation, host: strin
   return sites.find(({ id }) => id === site)!.region ?? site;
 }
 
-/** Those of `wanted` that are among `hosts`. Otherwise as many as fit, and a host of each region first. */
+/**
+ * Chooses the hosts that get a row. Returns the members of `wanted` that are among `hosts`, if
+ * there are any. Otherwise returns as many hosts as fit. If they do not all fit and span several
+ * regions, only the first host of each region is used.
+ */
 export function hostsToShow(
   simulation: Simulation,
   hosts: readonly string[],
@@ -127,7 +145,10 @@ export function latestPartitionOf(simulation: Simulation, at = simulation.now) {
   return faultsOf(simulation).latestSplit(at);
 }
 
-/** Returns a test of whether a host's side of a partition lacked a majority of the hosts in use. */
+/**
+ * Creates a function that tests whether, at a given time, a host was on a side of a partition that
+ * lacked a majority of the hosts in use.
+ */
 export function cutOffAt(simulation: Simulation): (host: string, time: Micros) => boolean {
   const faults = faultsOf(simulation);
   const inUse = new Set(Object.values(simulation.scenario.services).flatMap(({ hosts }) => hosts));
@@ -135,6 +156,6 @@ export function cutOffAt(simulation: Simulation): (host: string, time: Micros) =
     const partition = faults.latestSplit(time);
     const side =
       partition?.until === null && partition.sides.find(({ hosts }) => hosts.includes(host));
-    return !!side && 2 * side.hosts.filter((one) => inUse.has(one)).length <= inUse.size;
+    return !!side && 2 * side.hosts.filter((member) => inUse.has(member)).length <= inUse.size;
   };
 }

@@ -1,4 +1,7 @@
-/** Which replicas had one write when it ended, and which replicas the reads of each place ask. */
+/**
+ * Computes the data of the `spread` view: which replicas had a write when that write ended, and
+ * which replicas each site's reads contact.
+ */
 import { typicalOf } from '../analysis/typical.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
@@ -18,18 +21,24 @@ export interface SpreadSnapshot {
   readonly write: ShownRequest | null;
   readonly rows: readonly {
     readonly host: string;
-    /** The direct cable to the next row's host, with its usual round trip. */
+    /**
+     * The direct link to the next row's host, with its usual round-trip time. It is null if there
+     * is no direct link.
+     */
     readonly cable: { readonly roundTrip: Micros; readonly isCut: boolean } | null;
-    /** What it held when the write ended, or holds now if the write has not. */
+    /**
+     * The value that the replica held when the write ended. If the write has not ended, it is the
+     * current value.
+     */
     readonly value: ShownValue | null;
     readonly isNew: boolean;
     readonly reads: Wait;
-    /** The hosts that its latest answered read heard from. */
+    /** The hosts that took part in answering this host's latest successful read. */
     readonly asked: readonly string[];
   }[];
 }
 
-/** A phone's write stays in the picture for this long, whatever the traffic writes. */
+/** How long the view keeps showing the user's write in preference to background writes. */
 const MANUAL_STAYS: Micros = 10 * SECOND;
 
 function cableBetween({ simulation, cached }: MechanismSource, hosts: readonly string[]) {
@@ -55,7 +64,7 @@ function writeToShow(
   const writes = { key: source.key, operation: 'write' } as const;
   return (
     select(source, { ...writes, manual: true }).findLast(
-      (one) => now - one.invokedAt < MANUAL_STAYS,
+      (write) => now - write.invokedAt < MANUAL_STAYS,
     ) ??
     (staleRead && requests.measurer.newestMissed(staleRead)) ??
     (staleRead && requests.measurer.lackedBy(staleRead.id)?.example) ??
@@ -72,10 +81,10 @@ export function spreadOf(source: MechanismSource, mechanism: SpreadMechanism): S
   const reads = select(source, { key, operation: 'read' });
   const places = hosts.map((host) => {
     const own = reads.filter((read) => hostOf(simulation, read) === host);
-    const stale = own.filter((one) => resultOf(one) === 'stale');
+    const stale = own.filter((read) => resultOf(read) === 'stale');
     return { host, own, stale, asked: lastAsked(simulation, own) };
   });
-  // The more replicas a stale read asked, the more it needs explaining.
+  // Explain the stale read that contacted the most replicas, since it is the most surprising.
   const [worst] = places
     .filter(({ stale }) => stale.length > 0)
     .toSorted((a, b) => b.asked.length - a.asked.length || b.stale.length - a.stale.length);
@@ -88,7 +97,7 @@ export function spreadOf(source: MechanismSource, mechanism: SpreadMechanism): S
       )
     : heldIn(simulation);
   const since = write
-    ? select(source, { key, operation: 'write' }).filter((one) => one.invokedAt >= write.invokedAt)
+    ? select(source, { key, operation: 'write' }).filter((other) => other.invokedAt >= write.invokedAt)
     : [];
   return {
     view: 'spread',

@@ -35,7 +35,10 @@ const LABELS: Readonly<Record<Mechanism['view'], readonly string[]>> = {
 export const mechanismTextPrefix = ({ id }: Mechanism): string =>
   id === undefined ? 'mechanism.' : `mechanism.${id}.`;
 
-/** The keys of a system's text that this view can show. `places` are the ids that a row or a side can have. */
+/**
+ * Returns the keys of the system's text catalogue that this view can show. `places` lists the ids
+ * that a row or a partition side can have.
+ */
 export const mechanismTextKeys = (mechanism: Mechanism, places: readonly string[]): string[] =>
   [
     'title',

@@ -1,33 +1,55 @@
-/** A `Mechanism` chooses a view and binds it to a run, as plain JSON. docs/system-fields.md describes each field. */
+/**
+ * Defines the `Mechanism`: the plain JSON that configures a view, which is a picture that explains
+ * how a system works. It chooses the kind of view, and the requests and hosts to draw. Each field
+ * is described in docs/system-fields.md.
+ */
 import type { Micros } from '../model.ts';
 import type { Filter } from '../reading/types.ts';
 
-/** The requests that a view draws. Without `service`, those of the service on display. */
+/**
+ * Selects the requests that a view draws. If `service` is absent, it defaults to the service that
+ * the page is showing.
+ */
 export type MechanismFilter = Pick<
   Filter,
   'service' | 'key' | 'site' | 'client' | 'payee' | 'operation' | 'manual' | 'from'
 >;
 
 interface Named {
-  /** Its text is under `mechanism.ID.*` instead of `mechanism.*`. */
+  /**
+   * The view's id. If it is set, the view's texts have the keys `mechanism.ID.*` instead of
+   * `mechanism.*`.
+   */
   readonly id?: string;
-  /** The view is the point: the map shrinks, and on a phone it goes. */
+  /**
+   * If true, the view is the main content. The map shrinks to make room, and is hidden on a phone
+   * screen.
+   */
   readonly large?: boolean;
 }
 
 export interface QueueMechanism extends Named, MechanismFilter {
   readonly view: 'queue';
-  /** Also draws the payments that a retry had debited twice. */
+  /** If true, the view also shows the payments that were debited twice because of a retry. */
   readonly repeatedDebits?: boolean;
-  /** The least number of requests that the marks are scaled for, so that runs can be compared. */
+  /**
+   * The minimum number of requests that the view is scaled for, so that different runs can be
+   * compared.
+   */
   readonly total?: number;
 }
 
 export interface LogMechanism extends Named, MechanismFilter {
   readonly view: 'log';
-  /** `count`, the default, sums up the whole run. `write` gives each recent write a column, and takes no filter. */
+  /**
+   * How writes are shown. `count`, the default, summarises the whole run. `write` gives each recent
+   * write a column, and ignores the request filter.
+   */
   readonly by?: 'count' | 'write';
-  /** After a repair, marks the writes that a replica had missed in the partition. */
+  /**
+   * If true, then after a repair the view highlights the writes that a replica had missed during
+   * the partition.
+   */
   readonly catchUp?: boolean;
   /** The replicas that get a row. */
   readonly hosts?: readonly string[];
@@ -39,11 +61,14 @@ export interface LaneFilter extends MechanismFilter {
 
 export interface LanesMechanism extends Named, MechanismFilter {
   readonly view: 'lanes';
-  /** What a lane stands for. Absent: `call` where clients ask a flow, otherwise `request`. */
+  /**
+   * What each row (lane) represents. The default is `call` if clients make multi-step payments, and
+   * `request` otherwise.
+   */
   readonly by?: 'request' | 'median' | 'time' | 'replica' | 'call';
-  /** Each stands for the requests that it matches. */
+  /** The lanes to draw. Each lane represents the requests that match its filter. */
   readonly lanes?: readonly LaneFilter[];
-  /** The least length of the time axis, so that runs can be compared. */
+  /** The minimum length of the time axis, so that different runs can be compared. */
   readonly span?: Micros;
 }
 
@@ -54,40 +79,59 @@ export interface ValuesMechanism extends Named {
 
 export interface SequenceMechanism extends Named {
   readonly view: 'sequence';
-  /** Which messages are drawn: those of the phones' requests (the default), or those of Raft's elections. */
+  /**
+   * Which messages are drawn: those of the user's requests (`request`, the default), or those of
+   * Raft's elections (`vote`).
+   */
   readonly by?: 'request' | 'vote';
-  /** The start and the length of the time axis. */
+  /** The start of the time axis. */
   readonly from: Micros;
+  /** The length of the time axis. */
   readonly span: Micros;
-  /** Clients and hosts, from the top. A client and a host of the same id share a row. */
+  /**
+   * The ids of the clients and hosts to draw, from top to bottom. A client and a host with the same
+   * id share a row.
+   */
   readonly rows: readonly string[];
-  /** Adds a second diagram: the same run without this client's requests. */
+  /** If set, a second diagram shows the same run without this client's requests. */
   readonly without?: string;
 }
 
 export interface TermsMechanism extends Named {
   readonly view: 'terms';
   readonly hosts?: readonly string[];
-  /** Earlier moments, each of which keeps a panel once it has passed. */
+  /** Earlier points in time to show. Each gets its own panel once the run has passed it. */
   readonly moments?: readonly Micros[];
 }
 
 export interface LoadMechanism extends Named, MechanismFilter {
   readonly view: 'load';
-  /** The least top of the chart, in multiples of the capacity, so that runs can be compared. */
+  /**
+   * The minimum height of the chart's vertical axis, in multiples of the machine's capacity, so
+   * that different runs can be compared.
+   */
   readonly ceiling?: number;
-  /** The strips under the chart. A request is in the first that it matches. */
+  /**
+   * The rows of request results under the chart. A request is counted in the first row whose filter
+   * it matches.
+   */
   readonly lanes?: readonly LaneFilter[];
   readonly span?: Micros;
 }
 
-/** `operation` says which requests are timed. All are counted. */
+/**
+ * Configures the view of waiting times. `operation` selects the requests whose latency is measured,
+ * but all operations are counted.
+ */
 export interface WaitsMechanism extends Named, MechanismFilter {
   readonly view: 'waits';
   readonly span?: Micros;
 }
 
-/** `site` says whose writes are drawn, unless a phone wrote or a read missed a write. */
+/**
+ * Configures the view of how a write spreads to the replicas. It shows a write from `site`, unless
+ * the user has written recently or a read missed a write.
+ */
 export interface SpreadMechanism extends Named, Pick<MechanismFilter, 'site'> {
   readonly view: 'spread';
   readonly hosts?: readonly string[];
@@ -110,5 +154,5 @@ export type Mechanism =
   | SequenceMechanism
   | TermsMechanism;
 
-/** The most replicas, lanes or sides that fit a phone. */
+/** The maximum number of rows (replicas, lanes or partition sides) that fit on a phone screen. */
 export const MAX_ROWS = 5;

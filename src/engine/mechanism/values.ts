@@ -1,4 +1,7 @@
-/** One key's value before the latest partition, on each of its sides, and after the repair. */
+/**
+ * Computes the data of the `values` view: one key's value before the latest partition, on each side
+ * of that partition, and after the repair.
+ */
 import { calleeOf } from '../datatypes/flow/record.ts';
 import { KINDS } from '../datatypes/index.ts';
 import { kindsAmong } from '../scenario/kinds.ts';
@@ -27,23 +30,26 @@ import type { ValuesMechanism } from './types.ts';
 export interface ValueSide {
   readonly name: string;
   readonly hosts: readonly string[];
-  /** Now, or just before the repair. Null if its replicas are down. */
+  /**
+   * The side's value now or, if the partition has been repaired, just before the repair. It is null
+   * if the side's replicas are down.
+   */
   readonly value: ShownValue | null;
-  /** Under escrow: what each of its replicas could still spend. */
+  /** How much each of the side's replicas could still spend, for data types that use escrow. */
   readonly shares: readonly number[];
-  /** How far ahead the clock of the replica that wrote its value was. */
+  /** The clock offset of the replica that received the side's latest confirmed write. */
   readonly clockOffset: Micros;
-  /** True if its writes gave way to another side's later timestamp. */
+  /** True if the side's writes were overwritten by another side's write with a later timestamp. */
   readonly isOverwritten: boolean;
-  /** The sum of the writes that this side confirmed during the partition. */
+  /** The net change in value from the writes that this side confirmed during the partition. */
   readonly change: number;
   readonly writes: number;
   readonly counts: ResultCounts;
-  /** True if its latest requests all went unanswered. */
+  /** True if the side's latest requests all failed or timed out. */
   readonly isUnavailable: boolean;
   /** True if `request` was accepted, and later declined by the service that holds the account. */
   readonly isDeclinedLater: boolean;
-  /** The latest request from a phone. */
+  /** The latest request that the user sent to this side. */
   readonly request: ShownRequest | null;
 }
 
@@ -51,8 +57,9 @@ export interface ValuesSnapshot {
   readonly view: 'values';
   readonly replicas: readonly { readonly host: string; readonly value: ShownValue | null }[];
   readonly agree: boolean;
-  /** The initial value, and that plus all confirmed additions and payments. */
+  /** The key's initial value. */
   readonly initial: number;
+  /** The initial value, plus all confirmed additions and minus all confirmed payments. */
   readonly total: number;
   readonly partition: {
     readonly since: Micros;
@@ -60,24 +67,24 @@ export interface ValuesSnapshot {
     readonly before: ShownValue | null;
     readonly totalBefore: number;
     readonly sides: readonly ValueSide[];
-    /** The value now, once the sides have exchanged what they held. */
+    /** The current value, or null until the sides have merged their data. */
     readonly merged: ShownValue | null;
     /** True if `merged` was written after the repair. */
     readonly hasMovedOn: boolean;
   } | null;
 }
 
-const changeOf = (requests: readonly OperationRecord[]): number =>
+const netChangeOf = (requests: readonly OperationRecord[]): number =>
   requests.reduce((sum, { op, outcome }) => {
     if (outcome !== 'ok' || op.f !== 'update') return sum;
     return sum + (op.change.kind === 'pay' ? -1 : 1) * amountOf(op.change);
   }, 0);
 
-/** How many of a side's requests decide whether it is unavailable. */
+/** How many of a side's latest requests decide whether that side is unavailable. */
 const RECENT = 5;
 
 interface HeldValue extends Value {
-  /** Only where last write wins. */
+  /** The version's timestamp. It is defined only under last-write-wins. */
   readonly timestamp: number | undefined;
   readonly share: number | undefined;
   readonly clockOffset: Micros;
@@ -110,7 +117,10 @@ const show = ({ simulation, service, key }: MechanismSource, value: Value | unde
 const areEqual = (source: MechanismSource, values: Iterable<Value>): boolean =>
   new Set([...values].map((value) => JSON.stringify(show(source, value)))).size <= 1;
 
-/** Under steady writes replicas are never quite equal, so this asks whether the partition's differences are gone. */
+/**
+ * Returns true once the differences that the partition caused are gone. It does not test for
+ * equality, because replicas are never quite equal under a steady stream of writes.
+ */
 function hasMerged(source: MechanismSource, apart: Held, now: Held): boolean {
   const { simulation, service, key } = source;
   if (simulation.requests.measurer.world.merges?.(service, key))
@@ -151,7 +161,7 @@ function partitionOf(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
   const { count } = resultsOf(simulation);
-  const isThroughFlow = during.some((one) => one.byHand && one.service !== service);
+  const isThroughFlow = during.some((request) => request.byHand && request.service !== service);
   const declined = (isThroughFlow ? reconcile(simulation).conflicts : []).flatMap(
     ({ kind, payments }) => (kind === 'declined' ? payments : []),
   );
@@ -162,11 +172,11 @@ function partitionOf(
     since,
     until,
     before: newest(heldBefore(since)),
-    totalBefore: initial + changeOf(requests.filter(({ invokedAt }) => invokedAt < since)),
+    totalBefore: initial + netChangeOf(requests.filter(({ invokedAt }) => invokedAt < since)),
     merged: isMerged ? newest(now) : null,
     hasMovedOn: isMerged && [...now.values()].some((value) => writtenAt(value) >= until),
     sides: sides.map(({ name, hosts }) => {
-      const own = during.filter((one) => hosts.includes(hostOf(simulation, one)));
+      const own = during.filter((request) => hosts.includes(hostOf(simulation, request)));
       const recent = own.filter(({ outcome }) => outcome).slice(-RECENT);
       const latest = own.findLast(({ byHand }) => byHand);
       const lastWrite = own.findLast(isConfirmedWrite);
@@ -181,7 +191,7 @@ function partitionOf(
           !!lastWrite &&
           timestampOf(hosts) > 0 &&
           timestampOf(hosts) < timestampOf(owners),
-        change: changeOf(own),
+        change: netChangeOf(own),
         writes: own.filter(isConfirmedWrite).length,
         counts: count(own),
         isUnavailable: recent.length > 0 && recent.every(isUnanswered),
@@ -192,7 +202,10 @@ function partitionOf(
   };
 }
 
-/** The requests that use the key. One that reaches it through a flow, such as a checkout, stands for its call. */
+/**
+ * Returns the requests that use the key. A request that reaches the key through a multi-step
+ * payment, such as a checkout, is rewritten as the update that its call makes.
+ */
 function requestsOn({ simulation, service, key }: MechanismSource): OperationRecord[] {
   const { tableOf } = flowStateOf(simulation);
   return simulation.history.flatMap((record): OperationRecord | never[] => {
@@ -200,9 +213,9 @@ function requestsOn({ simulation, service, key }: MechanismSource): OperationRec
     const table = tableOf(record.service, op.key);
     if (!table || op.f !== 'update')
       return record.service === service && op.key === key ? record : [];
-    const call = Object.values(table.calls).find((one) => {
-      const callee = calleeOf(one, op.key, payeeOf(record));
-      return one.of === undefined && callee.service === service && callee.key === key;
+    const call = Object.values(table.calls).find((candidate) => {
+      const callee = calleeOf(candidate, op.key, payeeOf(record));
+      return candidate.of === undefined && callee.service === service && callee.key === key;
     });
     if (!call) return [];
     const kind = call.act === 'give' || call.act === 'hold-to-give' ? 'add' : 'pay';
@@ -224,7 +237,7 @@ export function valuesOf(source: MechanismSource, { hosts }: ValuesMechanism): V
     })),
     agree: areEqual(source, now.values()),
     initial,
-    total: initial + changeOf(requests),
+    total: initial + netChangeOf(requests),
     partition: partitionOf(source, requests, now, initial),
   };
 }

@@ -1,4 +1,7 @@
-/** How long each place waits for an answer, before a partition and during it. */
+/**
+ * Computes the data of the `waits` view: how long requests from each region wait for an answer,
+ * before, during and after a partition.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { resultsOf } from '../reading/results.ts';
@@ -10,14 +13,20 @@ import { MAX_ROWS } from './types.ts';
 import type { WaitsMechanism } from './types.ts';
 
 export interface Wait {
-  /** `never` if most requests got no answer. Null if none has ended. */
+  /**
+   * The median latency. It is `never` if most requests got no answer, and null if no request has
+   * ended.
+   */
   readonly median: Micros | 'never' | null;
   readonly counts: ResultCounts;
 }
 
 export interface WaitsSnapshot {
   readonly view: 'waits';
-  /** How long the clients wait before they give up, if that is the same for most requests. */
+  /**
+   * How long clients wait before they give up. It is null unless most requests have the same
+   * deadline.
+   */
   readonly deadline: Micros | null;
   readonly periods: readonly {
     readonly kind: 'whole' | 'cut' | 'repaired';
@@ -25,10 +34,13 @@ export interface WaitsSnapshot {
   }[];
 }
 
-/** An unanswered request counts as the longest wait, so that refusing cannot look quick. */
+/**
+ * Returns the median latency. An unanswered request counts as the longest wait, so that refusing
+ * requests cannot look fast.
+ */
 export function medianWait(requests: readonly OperationRecord[]): Wait['median'] {
   const ended = requests.filter(({ outcome }) => outcome !== null);
-  const waits = ended.filter((one) => !isUnanswered(one)).map(latencyOf);
+  const waits = ended.filter((request) => !isUnanswered(request)).map(latencyOf);
   if (ended.length === 0) return null;
   return waits.toSorted((a, b) => a - b)[Math.ceil(ended.length / 2) - 1] ?? 'never';
 }
@@ -43,19 +55,20 @@ export function waitsOf(
   const isCutOff = cutOffAt(simulation);
   const requests = select(source, filter);
   const regions = new Map(scenario.hosts.map(({ id }) => [id, regionOf(simulation, id)]));
-  const placeOf = (one: OperationRecord) => regions.get(hostOf(simulation, one))!;
+  const placeOf = (request: OperationRecord) => regions.get(hostOf(simulation, request))!;
   const asking = new Set(requests.map(placeOf));
-  const places = [...new Set(regions.values())].filter((one) => asking.has(one)).slice(0, MAX_ROWS);
+  const places = [...new Set(regions.values())].filter((region) => asking.has(region)).slice(0, MAX_ROWS);
   const partition = latestPartitionOf(simulation);
-  // A cut that leaves a detour splits nothing, but may still change the waits.
+  // Also count a cut that leaves a detour. It causes no partition, but may still change the waiting
+  // times.
   const cutAt =
     partition?.since ??
     (cuts.some((where) => where >= 0) ? timeOf('partition', simulation) : Infinity);
   const repairedAt = partition?.until ?? Infinity;
-  const periodOf = (one: OperationRecord) => {
-    if (one.invokedAt >= repairedAt) return 'repaired';
-    // A request that the cut caught on its way is the cut's victim.
-    return (isUnanswered(one) ? one.finishedAt : one.invokedAt) >= cutAt ? 'cut' : 'whole';
+  const periodOf = (request: OperationRecord) => {
+    if (request.invokedAt >= repairedAt) return 'repaired';
+    // A request that was in flight at the cut and then failed counts towards the period of the cut.
+    return (isUnanswered(request) ? request.finishedAt : request.invokedAt) >= cutAt ? 'cut' : 'whole';
   };
   const begun = (['whole', 'cut', 'repaired'] as const).filter(
     (_, at) => [0, cutAt, repairedAt][at]! <= now,
@@ -83,7 +96,7 @@ export function waitsOf(
   }));
   const deadlines = requests.map(({ client }) => scenario.clients[client]!.deadline);
   const deadline = [...new Set(deadlines)].find(
-    (one) => 2 * deadlines.filter((other) => other === one).length > deadlines.length,
+    (candidate) => 2 * deadlines.filter((other) => other === candidate).length > deadlines.length,
   );
   return { view: 'waits', deadline: deadline ?? null, periods };
 }

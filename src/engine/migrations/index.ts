@@ -1,6 +1,7 @@
 /**
- * Brings stored data up to date as it is read, before it is validated. Nothing outside this folder knows an old name.
- * A migration leaves today's data as it is, so it does no harm to run one twice.
+ * Migrates stored data to the current format when it is read, before it is validated. No code
+ * outside this folder knows the old names. A migration leaves current data unchanged, so it is safe
+ * to run a migration twice.
  */
 import { DECISION, DEMO, LESSON, RUN, SCENARIO, SYSTEM } from './old-names.ts';
 import { renamed } from './rename.ts';

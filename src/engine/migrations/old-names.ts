@@ -1,23 +1,29 @@
-/** The names that files and links had before version 1.0.0. The changelog lists them for users. */
+/**
+ * Tables that map the field names of files and links from before version 1.0.0 to the current
+ * names. The changelog lists them for users.
+ */
 import { matcher } from '../validation/spelling.ts';
 import { renamedPath } from './rename.ts';
 import type { Renames } from './rename.ts';
 
 type Fields = NonNullable<Renames['fields']>;
 
-const each = (fields: Fields, to?: string): Renames => ({ each: { fields }, ...(to && { to }) });
+const eachItem = (fields: Fields, to?: string): Renames => ({ each: { fields }, ...(to && { to }) });
 const value = (old: string, to: string): Renames => ({
   text: (text) => (text === old ? to : text),
 });
 
 const path: Renames = { text: (text) => renamedPath(SCENARIO, text) };
-const settings = each({ path });
+const settings = eachItem({ path });
 const intervention = { act: 'request', deed: 'action', tells: 'replyValue' };
-const timeline = each(intervention);
+const timeline = eachItem(intervention);
 
-/** The texts of a demo moved from the keys `try.ID` to `demo.ID`. */
+/** Renames the text keys of a demo from `try.ID` to `demo.ID`. */
 const demoKey = (key: string): string => key.replace(/^try\./, 'demo.');
-/** A file that says `tries` was free to use `demo.` for keys of its own, which must make room. */
+/**
+ * Renames a demo's text key in a file that still has the old field `tries`. Such a file may have
+ * its own keys that start with `demo.`, so those get the prefix `own.` to avoid a collision.
+ */
 const demoKeyBesideOwn = (key: string): string => demoKey(key.replace(/^(own\.)*demo\./, 'own.$&'));
 
 const system = (more: Fields): Renames => ({
@@ -25,20 +31,20 @@ const system = (more: Fields): Renames => ({
     const field = matcher(Object.keys(data));
     const key = field('tries') ? demoKeyBesideOwn : field('demos') ? demoKey : String;
     const captioned = { say: { to: 'caption', text: key } };
-    const options = each(captioned);
-    const sliders = each({ steps: each({ settings }) });
-    const steps = each({ ...captioned, action: { fields: { ...intervention, settings } } });
+    const options = eachItem(captioned);
+    const sliders = eachItem({ steps: eachItem({ settings }) });
+    const steps = eachItem({ ...captioned, action: { fields: { ...intervention, settings } } });
     return {
       fields: {
-        tries: each({ steps, endings: options }, 'demos'),
-        exercise: { fields: { options: each({ settings }), timeline } },
+        tries: eachItem({ steps, endings: options }, 'demos'),
+        exercise: { fields: { options: eachItem({ settings }), timeline } },
         teaches: 'topic',
         prediction: { fields: { options } },
-        predictions: each({ options }),
+        predictions: eachItem({ options }),
         endings: options,
         sliders,
-        views: each({ sliders }),
-        variants: each({ settings, timeline }),
+        views: eachItem({ sliders }),
+        variants: eachItem({ settings, timeline }),
         text: { each: { key, each: {} } },
         ...more,
       },
@@ -49,7 +55,7 @@ const system = (more: Fields): Renames => ({
 const scenario = (inSystem: Fields): Renames => ({
   fields: {
     remoteExtra: 'crossRegionDelay',
-    services: each({
+    services: eachItem({
       checks: { fields: { most: 'maxChecks' } },
       raft: { fields: { age: 'reportsStaleness', gather: 'leaderSearchTimeout' } },
       dynamo: {
@@ -62,7 +68,7 @@ const scenario = (inSystem: Fields): Renames => ({
       },
     }),
     timeline,
-    invariants: each({ promisedIn: 'guaranteedIn' }),
+    invariants: eachItem({ promisedIn: 'guaranteedIn' }),
     strategies: { each: settings },
     system: system({ timeline, ...inSystem }),
   },
@@ -90,15 +96,22 @@ const READINGS = new Map([
   ['faultless', 'correctPairs'],
 ]);
 
-/** As in `before.asha.sees` or `contradictions`. A client's or a host's reading without its owner is just a word. */
+/**
+ * Matches the part of a measurement's name that may need renaming, as in `before.asha.sees` or
+ * `contradictions`. A measurement of a client or a host matches only after a dot, because on its
+ * own it is just a word.
+ */
 const READING = /(?<=\.)\w+$|^(deciding|contradictions|dearerMs|faultless)$/;
 export const renamedReading = (name: string): string =>
   name.replace(READING, (old) => READINGS.get(old) ?? old);
 export const reading: Renames = { text: renamedReading };
 
-/** A condition may compare one reading with another. */
-const conditions = each({ 0: reading, 2: reading });
-const captionedIf = each({ if: conditions, say: 'caption' });
+/**
+ * The renames for a list of conditions. Both operands are renamed, because a condition may compare
+ * two measurements.
+ */
+const conditions = eachItem({ 0: reading, 2: reading });
+const captionedIf = eachItem({ if: conditions, say: 'caption' });
 const acts = { to: 'interventions', ...timeline };
 const sentence: Renames = { text: (text) => text.replace(/(?<=\{)[\w.-]+(?=\})/g, renamedReading) };
 
@@ -107,7 +120,7 @@ export const LESSON: Renames = {
     run: RUN,
     starts: 'startsAt',
     words: { to: 'text', each: { each: sentence } },
-    steps: each({
+    steps: eachItem({
       say: 'caption',
       again: 'restart',
       run: RUN,
@@ -120,7 +133,7 @@ export const LESSON: Renames = {
       bet: {
         fields: {
           ask: 'question',
-          options: each({ if: conditions, say: 'label', reply: 'feedback', why: 'explanation' }),
+          options: eachItem({ if: conditions, say: 'label', reply: 'feedback', why: 'explanation' }),
         },
       },
       exercise: {
@@ -132,7 +145,7 @@ export const LESSON: Renames = {
           pauses: captionedIf,
           notes: captionedIf,
           offers: { to: 'buttons', ...timeline },
-          space: each({ say: 'label', path }, 'settings'),
+          space: eachItem({ say: 'label', path }, 'settings'),
           answers: 'capProof',
           solution: { fields: { settings, acts, plays: 'duration' } },
         },
@@ -141,7 +154,10 @@ export const LESSON: Renames = {
   },
 };
 
-/** A recorded demo, as _My work_ keeps it. */
+/**
+ * The renames for a recorded demo, in the format in which the user's saved items (_My work_) store
+ * it.
+ */
 export const DEMO: Renames = {
-  fields: { run: RUN, steps: each({ run: RUN, interventions: timeline, goal: conditions }) },
+  fields: { run: RUN, steps: eachItem({ run: RUN, interventions: timeline, goal: conditions }) },
 };

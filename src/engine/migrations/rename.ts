@@ -1,31 +1,38 @@
-/** Renames fields in unvalidated data, by a table that has the shape of the data. */
+/** Renames fields in unvalidated data, guided by a table that has the same shape as the data. */
 import { folded, isOverlong } from '../validation/spelling.ts';
 
-/** What to rename at one place in a file, and below it. */
+/** Describes what to rename at one place in a file, and in everything nested below that place. */
 export interface Renames {
-  /** This field's name today. */
+  /** The field's current name. */
   readonly to?: string;
-  /** By old name. A string is short for `{ to }`. */
+  /** The renames for an object's fields, keyed by old name. A string is short for `{ to }`. */
   readonly fields?: Readonly<Record<string, Renames | string>>;
-  /** For each item of a list, or each value of a record whose keys the user chooses. */
+  /**
+   * The renames for each item of a list, or for each value of a record whose keys the user chooses.
+   */
   readonly each?: Renames;
-  /** For each key of such a record. */
+  /** Renames each key of a record whose keys the user chooses. */
   readonly key?: (key: string) => string;
-  /** For a string that names something, such as a setting's path. */
+  /** Rewrites a string value that names something, such as a setting's path. */
   readonly text?: (text: string) => string;
-  /** For an object whose table depends on what it holds. */
+  /** Chooses the table for an object whose renames depend on its contents. */
   readonly choose?: (data: object) => Renames;
 }
 
+/** A report of one name that was changed. */
 export interface Renaming {
-  /** Where it is in the result, and where it was in the input. */
+  /** The path of the renamed item in the result. */
   readonly path: string;
+  /** The path of the renamed item in the input. */
   readonly writtenPath: string;
   readonly from: string;
   readonly to: string;
 }
 
-/** Files may write a name in any letter case. One that is already today's name stays as it was written. */
+/**
+ * Returns a field's current name, and the table for its value. Names match in any letter case. A
+ * name that is already current is returned as it was written.
+ */
 function lookUp({ fields = {}, each, key }: Renames, written: string): [string, Renames?] {
   if (each) return [key?.(written) ?? written, each];
   const typed = folded(written);
@@ -48,8 +55,9 @@ export function renamedPath(root: Renames, path: string): string {
 }
 
 /**
- * Keeps the order of fields, which a run's hash covers, and returns the same object if nothing is renamed. A field that
- * is there under both names keeps its old one, so that validation refuses it.
+ * Returns `data` with its old names replaced, or the same object if nothing is renamed. The order
+ * of fields is kept, because a run's hash depends on it. If an object has a field under both its
+ * old and its new name, the old name is kept, so that validation rejects it.
  */
 export function renamed<T>(data: T, root: Renames, report?: (renaming: Renaming) => void): T {
   function visit(value: unknown, given: Renames, path: string, writtenPath: string): unknown {
@@ -64,8 +72,8 @@ export function renamed<T>(data: T, root: Renames, report?: (renaming: Renaming)
     const entries = Object.entries(value).map(([from, item]) => {
       const [to, inner] = lookUp(table, from);
       if (!inner || (to !== from && isTaken(value, table, to))) return [from, item] as const;
-      const here = joined(path, to);
-      const there = joined(writtenPath, from);
+      const here = joinPath(path, to);
+      const there = joinPath(writtenPath, from);
       if (to !== from) report?.({ path: here, writtenPath: there, from, to });
       const result = visit(item, inner, here, there);
       isChanged ||= to !== from || !Object.is(result, item);
@@ -80,4 +88,4 @@ export function renamed<T>(data: T, root: Renames, report?: (renaming: Renaming)
 const isTaken = (data: object, table: Renames, name: string): boolean =>
   Object.hasOwn(data, name) && lookUp(table, name)[0] === name;
 
-const joined = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+const joinPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);

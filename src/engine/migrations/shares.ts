@@ -1,4 +1,7 @@
-/** Since engine revision 5, a `shares` key (a total split among the replicas) may not use last-write-wins. */
+/**
+ * Migrates keys of the `shares` data type (a total that is split among the replicas) from
+ * last-write-wins to CRDT merging. Since engine revision 5, such keys may not use last-write-wins.
+ */
 import { builtIn } from '../run/built-in.ts';
 import { STRATEGY } from '../scenario/strategy-path.ts';
 import { isFields, fieldsIn } from '../validation/spelling.ts';
@@ -7,10 +10,13 @@ import type { UnknownFields } from '../validation/spelling.ts';
 const SHARES_MERGE_SINCE = 5;
 
 type Fields = UnknownFields;
-/** The `kind` (data type) and `join` (conflict resolution) of each group of keys, by its settings path. */
+/**
+ * The `kind` (data type) and `join` (conflict resolution) of each group of keys, keyed by the
+ * group's settings path.
+ */
 type Groups = ReadonlyMap<string, Fields>;
 
-/** Returns the same object if nothing changes. */
+/** Migrates a run from before revision 5. Returns the same object if nothing changes. */
 export function runWithMergedShares<Written>(written: Written): Written {
   const { engineRevision, scenario: given, settings } = fieldsIn(written);
   if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
@@ -19,13 +25,16 @@ export function runWithMergedShares<Written>(written: Written): Written {
   const scenario = scenarioWithMergedShares(old);
   const chosen = settings.map(fieldsIn).findLast(({ path }) => path === STRATEGY)?.['value'];
   const before = (of: Fields): Groups =>
-    applied(groupsOf(of), fieldsIn(of['strategies'])[String(chosen)]);
+    applySettings(groupsOf(of), fieldsIn(of['strategies'])[String(chosen)]);
   const all = withJoins(settings, before(old), before(scenario));
   if (scenario === old && all === settings) return written;
   return { ...written, scenario: scenario === old ? given : scenario, settings: all };
 }
 
-/** A lesson names no revision. A step's run inherits the lesson's scenario. */
+/**
+ * Migrates the runs of a lesson and of its steps. A lesson has no engine revision, so every run is
+ * treated as old. A step's run inherits the lesson's scenario.
+ */
 export function lessonWithMergedShares<Written>(written: Written): Written {
   const { run, steps } = fieldsIn(written);
   if (!Array.isArray(steps)) return written;
@@ -45,25 +54,28 @@ export function lessonWithMergedShares<Written>(written: Written): Written {
   return { ...(migrate(written) as Written), steps: steps.map(migrate) };
 }
 
-/** A scenario names no revision, but none that is valid today is changed. */
+/**
+ * Migrates a scenario. A scenario has no engine revision, but the migration never changes a
+ * scenario that is currently valid.
+ */
 export function scenarioWithMergedShares<Written>(written: Written): Written {
   const old = fieldsIn(written);
-  const services = mapped(old['services'], (service) => {
+  const services = mapValues(old['services'], (service) => {
     const { keys } = fieldsIn(service);
-    const merged = mapped(keys, (group) =>
+    const merged = mapValues(keys, (group) =>
       isUnmerged(fieldsIn(group)) ? { ...fieldsIn(group), join: 'merge' } : group,
     );
     return merged === keys ? service : { ...fieldsIn(service), keys: merged };
   });
   const was = groupsOf(old);
   const is = groupsOf({ services });
-  const strategies = mapped(old['strategies'], (settings) => withJoins(settings, was, is));
+  const strategies = mapValues(old['strategies'], (settings) => withJoins(settings, was, is));
   if (services === old['services'] && strategies === old['strategies']) return written;
   return { ...written, services, ...(strategies !== undefined && { strategies }) };
 }
 
 /** Maps an object's values. Returns the same object if none changes. */
-function mapped(fields: unknown, change: (value: unknown) => unknown): unknown {
+function mapValues(fields: unknown, change: (value: unknown) => unknown): unknown {
   if (!isFields(fields)) return fields;
   const entries = Object.entries(fields).map(([name, value]) => [name, change(value)] as const);
   const isSame = entries.every(([name, value]) => value === fields[name]);
@@ -80,8 +92,8 @@ const isUnmerged = (group: Fields): boolean =>
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;
-  const now = applied(is, settings);
-  const joins = [...applied(was, settings)].flatMap(([path, group]) => {
+  const now = applySettings(is, settings);
+  const joins = [...applySettings(was, settings)].flatMap(([path, group]) => {
     const value = isUnmerged(group) ? 'merge' : joinOf(group);
     return value === joinOf(now.get(path) ?? {}) ? [] : [{ path: `${path}.join`, value }];
   });
@@ -97,7 +109,7 @@ const groupsOf = ({ services }: Fields): Groups =>
     ),
   );
 
-function applied(groups: Groups, settings: unknown): Groups {
+function applySettings(groups: Groups, settings: unknown): Groups {
   const result = new Map(groups);
   for (const { path, value } of Array.isArray(settings) ? settings.map(fieldsIn) : []) {
     if (typeof path !== 'string') continue;

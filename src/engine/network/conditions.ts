@@ -1,10 +1,12 @@
 /**
- * Link conditions other than cuts: loss, extra delay and storms. All are looked up by the time a message enters
- * the link, so replanning a route gives the same result and a storm needs no end event.
+ * Tracks link conditions other than cuts: loss, extra delay and storms. They are all looked up by
+ * the time at which a message enters the link, so replanning a route gives the same result, and a
+ * storm needs no end event.
  *
- * A storm is a temporary fault that multiplies delay by `STORM_SLOWER` and capacity by `STORM_BANDWIDTH`, and adds
- * `STORM_LOSS` to the loss rate. The link also flaps: it drops everything in a random `FLAP_SHARE` of its
- * `FLAP_WINDOW`s. Flaps are too short for routing tables to notice.
+ * A storm is a temporary fault that multiplies delay by `STORM_SLOWER` and capacity by
+ * `STORM_BANDWIDTH`, and adds `STORM_LOSS` to the loss rate. The link also flaps: time is divided
+ * into slots of length `FLAP_WINDOW`, and the link drops everything in a random fraction
+ * `FLAP_SHARE` of them. Flaps are too short for routing tables to notice.
  */
 import { purpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
@@ -34,10 +36,13 @@ interface Storm {
 
 export class Conditions {
   private readonly initialSettings: readonly FibreSetting[];
-  /** By link: its loss and delay settings over time. The inner lists are immutable, so clones share them. */
+  /**
+   * The history of each link's loss and delay settings. The inner lists are immutable, so clones
+   * share them.
+   */
   private readonly settingsByFibre: (readonly FibreSetting[])[];
   private readonly stormsByFibre: (readonly Storm[])[];
-  /** By link: true if it is lossless and was never changed, which allows a fast path. */
+  /** For each link, true if it is lossless and was never changed, which allows a fast path. */
   private readonly isUnimpairedByLink: boolean[];
 
   constructor(fibres: readonly { readonly loss: number }[], original?: Conditions) {
@@ -77,8 +82,9 @@ export class Conditions {
   }
 
   /**
-   * The time to cross the link for a message that enters at `enter`, including any slowdown from faults. `usual` is the
-   * normal propagation time, and `onTheWire` the normal transmission time.
+   * Returns the time to cross the link for a message that enters at `enter`, including any slowdown
+   * from faults. `usual` is the normal propagation time, and `onTheWire` is the normal transmission
+   * time.
    */
   crossingTime(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
     if (this.isUnimpaired(fibre)) return usual + onTheWire;

@@ -1,6 +1,7 @@
 /**
- * Fast path for the usual route without faults: only the arrival time is computed. If a message is later rendered
- * or hit by a cut, its per-link times are rebuilt from the same random draws.
+ * A fast path for messages that take their usual route without faults. Only the arrival time is
+ * computed. If a message is later rendered or hit by a cut, its times on each link are rebuilt from
+ * the same random draws.
  */
 import { sampleDelay } from '../kernel/delay.ts';
 import type { Delay } from '../kernel/delay.ts';
@@ -25,7 +26,7 @@ const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
   setKey(from, to, classIndex, reason.cause, index);
 
 /** Draws a message's random delay on one link. Call `drawFor` with the message first. */
-const crossing = ({ delay, crossRegionDelay, linkHash }: FastPathHop): Micros =>
+const drawCrossingTime = ({ delay, crossRegionDelay, linkHash }: FastPathHop): Micros =>
   unboxed(Math.max(1, sampleDelay(delay, keyedDraw(linkHash))) + crossRegionDelay);
 
 export class FastPath implements RouteResolver {
@@ -39,7 +40,7 @@ export class FastPath implements RouteResolver {
     const { hops } = this;
     let time = transit.accessBefore + transit.accessAfter;
     drawFor(transit);
-    for (let i = 0; i < hops.length; i++) time += crossing(hops[i]!);
+    for (let i = 0; i < hops.length; i++) time += drawCrossingTime(hops[i]!);
     return time;
   }
 
@@ -51,7 +52,7 @@ export class FastPath implements RouteResolver {
     };
     add(-1, true, transit.accessBefore);
     drawFor(transit);
-    for (const hop of this.hops) add(hop.fibre, hop.forward, crossing(hop));
+    for (const hop of this.hops) add(hop.fibre, hop.forward, drawCrossingTime(hop));
     add(-1, false, transit.accessAfter);
     return route;
   }

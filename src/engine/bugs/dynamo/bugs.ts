@@ -6,7 +6,7 @@ import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 import type { Profile } from '../profile.ts';
 
-const dynamo = (name: DynamoBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
+const dynamoBug = (name: DynamoBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
   name,
   protocol: 'dynamo',
   property,
@@ -19,7 +19,10 @@ const dynamo = (name: DynamoBug, property: string, overrides: BugProfileOverride
   },
 });
 
-/** Preconditions for quorum reads to be fresh: overlapping quorums, no clock skew and no retries. */
+/**
+ * The settings under which quorum reads must be fresh: overlapping quorums, no clock skew and no
+ * retries.
+ */
 const QUORUMS = {
   service: { read: 'QUORUM', write: 'QUORUM', quorum: 'strict' },
   weather: { skew: 0 },
@@ -27,7 +30,10 @@ const QUORUMS = {
   retries: 0,
 } as const satisfies BugProfileOverrides;
 
-/** Write ALL, read ONE: any replica that lacks an acknowledged write causes a stale read. */
+/**
+ * Settings that write to ALL replicas and read from ONE, so that any replica that lacks an
+ * acknowledged write causes a stale read.
+ */
 const ALL_AND_ONE = {
   ...QUORUMS,
   service: { read: 'ONE', write: 'ALL', quorum: 'strict' },
@@ -39,13 +45,15 @@ const MERGING = {
   service: { read: 'ONE', write: 'ONE' },
   weather: { cut: 30 },
 } as const satisfies BugProfileOverrides;
-const ofKind = (kind: KindName, bug: Bug): Bug => ({ ...bug, kind });
+const withDataType = (kind: KindName, bug: Bug): Bug => ({ ...bug, kind });
 
 const SERIAL = {
   service: { read: 'SERIAL', write: 'SERIAL', quorum: 'strict' },
 } as const satisfies BugProfileOverrides;
 
-/** Runs in which every operation goes through Paxos, under all kinds of fault. */
+/**
+ * A profile for random runs in which every operation goes through Paxos, under all kinds of fault.
+ */
 export const SERIAL_PROFILE: Profile = {
   ...DEFAULT_PROFILE,
   ...SERIAL,
@@ -55,71 +63,71 @@ export const SERIAL_PROFILE: Profile = {
 };
 
 export const DYNAMO_BUG_CASES: readonly Bug[] = [
-  dynamo('hints-count-towards-quorum', 'quorum-reads-are-fresh', {
+  dynamoBug('hints-count-towards-quorum', 'quorum-reads-are-fresh', {
     ...ALL_AND_ONE,
     dynamo: { hintedHandoff: true },
   }),
-  dynamo('quorum-of-reachable', 'quorum-reads-are-fresh', QUORUMS),
-  dynamo('ack-before-apply', 'quorum-reads-are-fresh', {
+  dynamoBug('quorum-of-reachable', 'quorum-reads-are-fresh', QUORUMS),
+  dynamoBug('ack-before-apply', 'quorum-reads-are-fresh', {
     ...ALL_AND_ONE,
     weather: { ...CALM, crash: 80 },
     places: 3,
     pace: SECOND / 2,
     disk: 2 * SLOW_DISK,
   }),
-  dynamo('hint-dropped-before-ack', 'copies-agree', {
+  dynamoBug('hint-dropped-before-ack', 'copies-agree', {
     dynamo: { antiEntropyInterval: 0, hintedHandoff: true },
     service: { read: 'ONE', write: 'ONE', readRepair: 'off' },
     weather: { crash: 0, loss: 20, cut: 30 },
     stops: true,
   }),
-  dynamo('lww-keeps-older', 'quorum-reads-are-fresh', QUORUMS),
-  dynamo('read-repair-writes-new-stamp', 'quorum-reads-are-fresh', {
+  dynamoBug('lww-keeps-older', 'quorum-reads-are-fresh', QUORUMS),
+  dynamoBug('read-repair-writes-new-stamp', 'quorum-reads-are-fresh', {
     ...QUORUMS,
     service: { ...QUORUMS.service, readRepair: 'async' },
   }),
-  dynamo('repair-writes-older', 'quorum-reads-are-fresh', {
+  dynamoBug('repair-writes-older', 'quorum-reads-are-fresh', {
     ...QUORUMS,
     weather: { ...QUORUMS.weather, loss: 20, delay: 20 },
     service: { ...QUORUMS.service, readRepair: 'async' },
   }),
-  dynamo('stamp-of-send-time', 'changes-replace-what-they-saw', {
+  dynamoBug('stamp-of-send-time', 'changes-replace-what-they-saw', {
     ...QUORUMS,
     dynamo: { timestampSource: 'coordinator' },
     weather: { skew: 10 },
     clocks: true,
   }),
-  dynamo('tombstone-dropped', 'quorum-reads-are-fresh', { ...QUORUMS, removes: true }),
-  dynamo('merkle-skips-range', 'copies-agree', {
+  dynamoBug('tombstone-dropped', 'quorum-reads-are-fresh', { ...QUORUMS, removes: true }),
+  dynamoBug('merkle-skips-range', 'copies-agree', {
     dynamo: { antiEntropyInterval: SECOND / 4, hintedHandoff: false },
     service: { read: 'ONE', write: 'ONE', readRepair: 'off' },
     weather: { loss: 20, cut: 30 },
     stops: true,
   }),
-  dynamo('retry-without-dedupe', 'changes-happen-once', {
+  dynamoBug('retry-without-dedupe', 'changes-happen-once', {
     weather: { crash: 0, delay: 20 },
     retries: 2,
     retryAfter: SECOND / 20,
   }),
-  dynamo('hint-for-wrong-copy', 'copies-agree', {
+  dynamoBug('hint-for-wrong-copy', 'copies-agree', {
     dynamo: { antiEntropyInterval: 0, hintedHandoff: true },
     service: { read: 'ONE', write: 'ONE', readRepair: 'off' },
     weather: { crash: 0, cut: 30 },
     stops: true,
   }),
-  dynamo('coordinator-counts-twice', 'quorum-reads-are-fresh', {
+  dynamoBug('coordinator-counts-twice', 'quorum-reads-are-fresh', {
     ...ALL_AND_ONE,
     weather: { ...QUORUMS.weather, loss: 20 },
   }),
-  dynamo('first-answer-wins', 'quorum-reads-are-fresh', QUORUMS),
-  dynamo('time-out-called-refusal', 'refused-had-no-effect', {
+  dynamoBug('first-answer-wins', 'quorum-reads-are-fresh', QUORUMS),
+  dynamoBug('time-out-called-refusal', 'refused-had-no-effect', {
     // Keep the write timeout below the client's deadline, so that the client is still waiting when the write times out.
     dynamo: { writeTimeout: SECOND / 5 },
     weather: { loss: 20, cut: 30 },
     retries: 0,
     retryAfter: 0,
   }),
-  dynamo('repair-not-awaited', 'reads-never-go-back', {
+  dynamoBug('repair-not-awaited', 'reads-never-go-back', {
     // Turn off anti-entropy and hinted handoff, so that read repair is the only way for a replica to catch up.
     dynamo: { antiEntropyInterval: 0, hintedHandoff: false },
     service: { ...QUORUMS.service, readRepair: 'blocking' },
@@ -128,16 +136,16 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
     places: 3,
     gap: SECOND / 8,
   }),
-  dynamo('debts-not-counted', 'no-older-than-told', {
+  dynamoBug('debts-not-counted', 'no-older-than-told', {
     dynamo: { reportsStaleness: true, n: 4 },
     places: 4,
     service: { read: 'ONE', write: 'ONE' },
     weather: { cut: 30, loss: 20 },
   }),
-  ofKind('counter', dynamo('adds-when-merging', 'same-knowledge-same-answer', MERGING)),
-  ofKind('set', dynamo('tags-by-clock', 'nothing-lost', MERGING)),
-  ofKind('text', dynamo('replays-positions', 'same-knowledge-same-answer', MERGING)),
-  dynamo('promise-not-synced', 'serial-is-linearizable', {
+  withDataType('counter', dynamoBug('adds-when-merging', 'same-knowledge-same-answer', MERGING)),
+  withDataType('set', dynamoBug('tags-by-clock', 'nothing-lost', MERGING)),
+  withDataType('text', dynamoBug('replays-positions', 'same-knowledge-same-answer', MERGING)),
+  dynamoBug('promise-not-synced', 'serial-is-linearizable', {
     ...SERIAL,
     // Crash often and briefly: an acceptor must restart between one proposer's Prepare and another's Propose.
     weather: { ...CALM, crash: 60, block: 3 },
@@ -149,10 +157,10 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
     disk: 0,
     removes: false,
   }),
-  dynamo('ballot-used-twice', 'serial-is-linearizable', {
+  dynamoBug('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,
     // With this bug, a Paxos ballot is just a clock time with no proposer id. Add clock skew to make ballots collide.
     weather: { ...CALM, skew: 10 },
   }),
-  dynamo('accepted-value-ignored', 'serial-is-linearizable', SERIAL),
+  dynamoBug('accepted-value-ignored', 'serial-is-linearizable', SERIAL),
 ];

@@ -5,7 +5,7 @@ import { CALM, SLOW_DISK } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
-const raft = (name: RaftBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
+const raftBug = (name: RaftBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
   name,
   protocol: 'raft',
   property,
@@ -18,7 +18,10 @@ const raft = (name: RaftBug, property: string, overrides: BugProfileOverrides = 
   },
 });
 
-/** Initial logs for the Raft paper's Figure 8: 900 unreplicated entries of term 2 conflict with one entry of term 3. */
+/**
+ * Settings that start Raft with the logs of Figure 8 in the Raft paper: 900 unreplicated entries of
+ * term 2 conflict with one entry of term 3.
+ */
 const FIGURE_8: RaftScenarioSettings = {
   preVote: false,
   checkQuorum: false,
@@ -30,7 +33,7 @@ const FIGURE_8: RaftScenarioSettings = {
 };
 
 export const RAFT_BUG_CASES: readonly Bug[] = [
-  raft('commit-old-term-by-counting', 'leader-completeness', {
+  raftBug('commit-old-term-by-counting', 'leader-completeness', {
     raft: FIGURE_8,
     places: 3,
     calm: SECOND / 10,
@@ -39,7 +42,7 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     disk: SLOW_DISK,
     weather: { ...CALM, cut: 30, crash: 30 },
   }),
-  raft('vote-not-persisted', 'election-safety', {
+  raftBug('vote-not-persisted', 'election-safety', {
     // Near-equal timeouts often give two candidates in one term, so a replica that forgot its vote can vote twice.
     raft: {
       preVote: false,
@@ -55,33 +58,33 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { ...CALM, crash: 80 },
     pace: SECOND / 10,
   }),
-  raft('log-not-persisted-before-reply', 'leader-completeness', {
+  raftBug('log-not-persisted-before-reply', 'leader-completeness', {
     changes: 0,
     places: 3,
     weather: { crash: 80 },
     disk: 2 * SLOW_DISK,
     pace: SECOND / 2,
   }),
-  raft('leader-counts-before-sync', 'leader-completeness', {
+  raftBug('leader-counts-before-sync', 'leader-completeness', {
     changes: 0,
     places: 3,
     weather: { crash: 80 },
     disk: 5 * SLOW_DISK,
     pace: SECOND / 2,
   }),
-  raft('read-without-read-index', 'linearizable', { raft: { checkQuorum: false } }),
-  raft('read-index-before-noop', 'linearizable', { weather: { crash: 40 } }),
-  raft('no-dedupe', 'exactly-once', { retries: 3 }),
-  raft('truncate-always', 'leader-completeness', { weather: { hold: 20, delay: 20 } }),
-  raft('majority-of-reachable', 'leader-completeness', { weather: { cut: 40 } }),
-  raft('snapshot-without-sessions', 'exactly-once', {
+  raftBug('read-without-read-index', 'linearizable', { raft: { checkQuorum: false } }),
+  raftBug('read-index-before-noop', 'linearizable', { weather: { crash: 40 } }),
+  raftBug('no-dedupe', 'exactly-once', { retries: 3 }),
+  raftBug('truncate-always', 'leader-completeness', { weather: { hold: 20, delay: 20 } }),
+  raftBug('majority-of-reachable', 'leader-completeness', { weather: { cut: 40 } }),
+  raftBug('snapshot-without-sessions', 'exactly-once', {
     // Snapshot after every entry so that snapshots are sent often. Pauses delay and reorder messages.
     raft: { snapshotAfter: 1 },
     weather: { pause: 60, crash: 0, loss: 20 },
     pace: SECOND,
     retries: 3,
   }),
-  raft('lease-with-drifting-clock', 'linearizable', {
+  raftBug('lease-with-drifting-clock', 'linearizable', {
     // The leader's clock runs slow and the followers' clocks run fast, so a 2 s timer really takes 2.9 s on the leader
     // and 1.5 s on a follower.
     raft: {
@@ -95,7 +98,7 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     drifts: [-300_000, 300_000, 300_000],
     weather: { cut: 60 },
   }),
-  raft('membership-before-own-term-commit', 'leader-completeness', {
+  raftBug('membership-before-own-term-commit', 'leader-completeness', {
     // To trigger this bug, two successive leaders must each remove a different one of four voters, which leaves two
     // disjoint majorities. That takes a partition right after each election.
     raft: {
@@ -112,7 +115,7 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     rolling: true,
     changes: SECOND / 5,
   }),
-  raft('direct-switch', 'leader-completeness', {
+  raftBug('direct-switch', 'leader-completeness', {
     places: 5,
     weather: { cut: 40 },
     pace: SECOND / 2,

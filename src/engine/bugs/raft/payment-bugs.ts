@@ -17,7 +17,7 @@ export const PAYMENT_PROFILE = {
   places: 3,
 } as const;
 
-const payments = (
+const paymentBug = (
   name: LedgerBug,
   kind: 'payments' | 'account',
   property: string,
@@ -31,17 +31,17 @@ const payments = (
 });
 
 export const PAYMENT_BUG_CASES: readonly Bug[] = [
-  payments('gives-back-on-silence', 'payments', 'no-rupee-made-or-gone', {
+  paymentBug('gives-back-on-silence', 'payments', 'no-rupee-made-or-gone', {
     weather: { cut: 30, block: 20 },
   }),
-  payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
-  payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
+  paymentBug('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
+  paymentBug('forgets-undos', 'account', 'no-rupee-made-or-gone', {
     // Pauses expose this bug: a call to a bank waits at a paused host, and its compensating call overtakes it.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,
   }),
-  payments('successor-asks-nobody', 'payments', 'no-payment-left-open', {
+  paymentBug('successor-asks-nobody', 'payments', 'no-payment-left-open', {
     weather: { crash: 40 },
     pace: SECOND,
   }),

@@ -3,7 +3,7 @@ import { CALM } from '../bug.ts';
 import type { Bug, BugProfileOverrides } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
-const tendermint = (name: TendermintBug, overrides: BugProfileOverrides): Bug => ({
+const tendermintBug = (name: TendermintBug, overrides: BugProfileOverrides): Bug => ({
   name,
   protocol: 'tendermint',
   property: 'one-block-a-height',
@@ -16,16 +16,16 @@ const tendermint = (name: TendermintBug, overrides: BugProfileOverrides): Bug =>
 });
 
 export const TENDERMINT_BUG_CASES: readonly Bug[] = [
-  tendermint('votes-of-reachable', { weather: { cut: 40 } }),
+  tendermintBug('votes-of-reachable', { weather: { cut: 40 } }),
   // `lock-forgotten` needs one replica to decide a block while the others start a new round. Message loss and very
   // short timeouts are enough to cause that.
-  tendermint('lock-forgotten', {
+  tendermintBug('lock-forgotten', {
     places: 4,
     weather: CALM,
     tendermint: { timeout: 1000, timeoutDelta: 2000, equivocation: 'random' },
   }),
   // Use 7 replicas: with 4, a plain majority is already over two thirds, which would hide this bug.
-  tendermint('plain-majority', {
+  tendermintBug('plain-majority', {
     places: 7,
     weather: { block: 20 },
     tendermint: { equivocation: 'split' },

@@ -1,6 +1,7 @@
 /**
- * A bank account. It stores each debit and credit by id, to make them idempotent and to reject one that arrives after
- * its undo (Helland 2007, "Life beyond Distributed Transactions").
+ * The data type of a bank account. The account stores each debit and credit by id. This makes them
+ * idempotent, and lets the account reject a debit or credit that arrives after its own undo
+ * (Helland 2007, "Life beyond Distributed Transactions").
  */
 import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
@@ -12,12 +13,16 @@ import type { ChangeContext, Kind, ChangeResult } from '../record.ts';
  */
 type PostingStatus = 'done' | 'held' | 'refused' | 'undone' | 'busy';
 
+/** A debit or credit on an account. */
 export interface Posting {
   readonly id: OperationId;
-  /** Change to the balance in rupees; negative for a debit. */
+  /** The change to the balance, in rupees. It is negative for a debit. */
   readonly amount: number;
   readonly status: PostingStatus;
-  /** How many times a retry wrongly applied this debit or credit again. An undo does not reverse these. */
+  /**
+   * How many times a retry wrongly applied this debit or credit again. An undo does not reverse
+   * these repeats.
+   */
   readonly repeats?: number;
 }
 
@@ -36,14 +41,18 @@ const contentOf = (account: Account): Content => ({
 const postingOf = ({ postings }: Account, id: OperationId): Posting | undefined =>
   postings.find((posting) => posting.id === id);
 
+/**
+ * Adds a posting, or replaces the posting with the same id, and adjusts the balance. A reserved
+ * (`held`) debit lowers the balance at once, but a reserved credit does not raise it.
+ */
 function post(account: Account, posting: Posting): Account {
-  const was = postingOf(account, posting.id);
-  const counts = (one: Posting | undefined): number =>
-    one && (one.status === 'done' || (one.status === 'held' && one.amount < 0)) ? one.amount : 0;
+  const previous = postingOf(account, posting.id);
+  const effectOnBalance = (entry: Posting | undefined): number =>
+    entry && (entry.status === 'done' || (entry.status === 'held' && entry.amount < 0)) ? entry.amount : 0;
   return {
-    balance: account.balance + counts(posting) - counts(was),
-    postings: was
-      ? account.postings.with(account.postings.indexOf(was), posting)
+    balance: account.balance + effectOnBalance(posting) - effectOnBalance(previous),
+    postings: previous
+      ? account.postings.with(account.postings.indexOf(previous), posting)
       : [...account.postings, posting],
   };
 }
@@ -91,7 +100,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
 }
 
 /** Applies a change without deduplication: a retry takes effect again, unless it would overdraw the account. */
-const repeating: Kind['change'] = (seen, request, at) => {
+const changeWithoutDeduplication: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
   if (first?.status !== 'done' || account.balance + first.amount < 0)
@@ -101,7 +110,7 @@ const repeating: Kind['change'] = (seen, request, at) => {
 };
 
 /** Injected bug: the account does not deduplicate retries, so each retry changes the balance again. */
-const forgets: Partial<Kind> = {
+const forgetsIds: Partial<Kind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
     const otherPostings = postings.filter(({ id }) => id !== at.id);
@@ -120,19 +129,22 @@ const forgetsUndos: Partial<Kind> = {
 
 export const account: Kind = {
   name: 'account',
-  // No client actions: only other services can call an account.
+  // Clients have no actions on an account. Only other services can call it.
   acts: [],
   serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change,
   storedResult: resultOf,
-  under: ({ idempotent }) => (idempotent === false ? { change: repeating } : {}),
+  under: ({ idempotent }) => (idempotent === false ? { change: changeWithoutDeduplication } : {}),
   // An overloaded bank may decline a new debit or credit, but never a request to settle or undo an earlier one.
   decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),
-  mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
+  mistakes: { 'forgets-ids': forgetsIds, 'forgets-undos': forgetsUndos },
 };
 
-/** How far the account was overdrawn, in rupees, by spending incoming payments that were later cancelled. */
+/**
+ * Returns how much money the account holder spent out of incoming payments that were later
+ * cancelled, measured as the largest resulting overdraft in rupees.
+ */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let balance = opening;
   let cancelled = 0;

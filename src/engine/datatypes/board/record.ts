@@ -1,4 +1,7 @@
-/** A notice board: a register that holds the latest announcement, written without reading. */
+/**
+ * The data type of a notice board: a register that holds the latest announcement. Clients write it
+ * without reading it first.
+ */
 import type { Content } from '../../model.ts';
 import type { Kind } from '../record.ts';
 
@@ -8,7 +11,8 @@ export const board: Kind = {
   name: 'board',
   initial: (data) => ({ data }),
   change: (_, change) => (change.kind === 'act' ? null : { data: change.amount }),
-  // A max-register, for values that only increase, such as a time or an order's status.
+  // This variant is a max-register, for values that only increase, such as a time or an order's
+  // status.
   greatest: {
     mergesWrites: true,
     change: (seen, change) => (change.kind === 'act' ? null : max(seen, { data: change.amount })),

@@ -1,7 +1,8 @@
 /**
- * An account at a clearing centre, as in NEFT: orders queue up and are paid in the next batch. Orders are
- * deduplicated by id and answered when their batch settles. The balance is checked only then, whereas real NEFT
- * debits the payer at once.
+ * The data type of an account at a clearing centre, as in NEFT (India's batched bank transfers).
+ * Orders queue up and are paid in the next batch. They are deduplicated by id, and answered when
+ * their batch settles. The balance is checked only at that point, whereas real NEFT debits the
+ * payer at once.
  */
 import type { Content, Json, Micros, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
@@ -9,7 +10,7 @@ import type { Kind } from '../record.ts';
 
 interface ClearedTransfer {
   readonly id: OperationId;
-  /** Change to the balance in rupees; always negative. */
+  /** The change to the balance, in rupees. It is always negative. */
   readonly amount: number;
   readonly status: 'queued' | 'done' | 'refused';
   /** When the batch containing this transfer was settled, by the clearing centre's clock. */
@@ -32,7 +33,7 @@ const contentOf = (clearing: Clearing): Content => ({
 });
 
 /** Settles the queued orders in arrival order, refusing those that the balance does not cover. */
-function settled({ balance: before, postings: all }: Clearing, batch: Micros): Clearing {
+function settleBatch({ balance: before, postings: all }: Clearing, batch: Micros): Clearing {
   let balance = before;
   const postings = all.map((posting): ClearedTransfer => {
     if (posting.status !== 'queued') return posting;
@@ -56,7 +57,7 @@ export const clearing: Kind = {
   change: (seen, request, { id = 0 }) => {
     const { balance, postings } = clearingOf(seen);
     const batch = actionFieldsOf(request, 'batch');
-    if (batch) return contentOf(settled({ balance, postings }, Number(batch['at'])));
+    if (batch) return contentOf(settleBatch({ balance, postings }, Number(batch['at'])));
     const order = actionFieldsOf(request, 'order');
     if (!order) return null;
     if (postings.some((posting) => posting.id === id)) return seen;

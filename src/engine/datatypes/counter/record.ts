@@ -1,6 +1,6 @@
 /**
- * A counter for likes, stars or stock. A replica never subtracts more than the value it sees, but concurrent
- * decrements can drive the total below zero.
+ * The data type of a counter for likes, stars or stock. A replica never subtracts more than the
+ * value that it sees, but concurrent decrements can drive the total below zero.
  */
 import type { Content, Json } from '../../model.ts';
 import type { RequestedChange, Kind } from '../record.ts';
@@ -19,7 +19,7 @@ export const contentOf = (state: CounterState): Content => ({
   is: state as unknown as Json,
 });
 
-const joinedBy =
+const joinContentsWith =
   (merge: typeof join) =>
   (a: Content, b: Content): Content => {
     const state = counterStateOf(a);
@@ -27,7 +27,10 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/** Measures lost updates: how far the counter is below the lowest value that `requests` could produce. */
+/**
+ * Measures lost updates. Returns how far the counter is below the lowest value that `requests`
+ * could produce.
+ */
 function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],
@@ -51,7 +54,7 @@ export const counter: Kind = {
     const amount = change.kind === 'add' ? change.amount : -change.amount;
     return contentOf({ ...state, ...add(state, replica, amount) });
   },
-  join: joinedBy(join),
+  join: joinContentsWith(join),
   missing: missingFromCounter,
-  mistakes: { 'adds-when-merging': { join: joinedBy(summed) } },
+  mistakes: { 'adds-when-merging': { join: joinContentsWith(summed) } },
 };

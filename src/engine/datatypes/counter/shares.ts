@@ -1,13 +1,17 @@
 /**
- * A bounded counter without transfers (Balegas et al. 2015): the stock is split up front and each replica sells
- * only its own share. Nothing is oversold, but one replica may refuse while another has stock.
+ * A bounded counter (Balegas et al. 2015). The stock is split among the replicas in advance, and
+ * each replica sells only its own share. Nothing is oversold, but one replica may refuse a sale
+ * while another still has stock.
  *
- * After a switch of consistency mode no replica knows how much stock is left, so each records a snapshot of its
- * counter:
- * - replicas that now sell independently split the remaining stock only once they have all the snapshots;
- * - a replicated log sells the remaining stock minus the shares of replicas whose snapshots it lacks.
+ * After a switch of consistency mode, no replica knows how much stock is left, so each replica
+ * records a snapshot of its counter:
+ * - If the replicas now sell independently, they split the remaining stock only once they have all
+ *   the snapshots.
+ * - If they now share a replicated log, they sell the remaining stock minus the shares of the
+ *   replicas whose snapshots are missing.
  *
- * The cost: while a replica stays partitioned across a switch to independent selling, no replica can sell.
+ * As a result, no replica can sell for as long as one replica stays partitioned after a switch to
+ * independent selling.
  */
 import type { Content, ReplicaId } from '../../model.ts';
 import { takenBy } from '../record.ts';
@@ -23,84 +27,88 @@ import type { PnCounter } from './state.ts';
 interface SwitchSnapshots extends PnCounter {
   readonly since: ModeSwitchContext['since'];
   readonly replicaCount: number;
+  /** The replicas whose snapshots have been merged into this record. */
   readonly of: readonly ReplicaId[];
 }
 
-interface Shared extends CounterState {
+interface BoundedCounterState extends CounterState {
   /** The replicas' counter snapshots from the last switch to a mode in which they sell without coordinating. */
   readonly versions?: SwitchSnapshots;
   /** The counter snapshots that replicas exchanged at the last switch to a log-based mode such as Raft, if any. */
   readonly log?: SwitchSnapshots;
+  /** The spending rights that replicas have transferred to each other. */
   readonly gifts?: RightsTransfers;
 }
 
-const sharedOf = (content: Content): Shared => counterStateOf(content);
+const boundedStateOf = (content: Content): BoundedCounterState => counterStateOf(content);
 
-const isWhole = ({ of, replicaCount }: SwitchSnapshots): boolean => of.length === replicaCount;
+const hasAllSnapshots = ({ of, replicaCount }: SwitchSnapshots): boolean => of.length === replicaCount;
 
-/** The stock that a replica may sell without coordination. */
-function partOf(state: Shared, replica: ReplicaId, replicaCount: number): number {
+/** Returns the stock that a replica may sell without coordination. */
+function remainingShareOf(state: BoundedCounterState, replica: ReplicaId, replicaCount: number): number {
   const { from, versions, gifts } = state;
-  if (versions && !isWhole(versions)) return 0;
-  const then = versions ?? EMPTY;
-  const left = from + total(then);
+  if (versions && !hasAllSnapshots(versions)) return 0;
+  const atSwitch = versions ?? EMPTY;
+  const left = from + total(atSwitch);
   const part = Math.floor(left / replicaCount) + (replica < left % replicaCount ? 1 : 0);
   const gain = gainOf(gifts, versions?.since ?? 0, replica);
-  return part + gain + netOf(state, replica) - netOf(then, replica);
+  return part + gain + netOf(state, replica) - netOf(atSwitch, replica);
 }
 
 /**
- * The stock that is safe to sell after a switch to Raft. Before the switch, each replica sold from its own share. A
- * replica that has not yet reported its sales is assumed to have sold all of that share.
+ * Returns the stock that is safe to sell after a switch to Raft. Before the switch, each replica
+ * sold from its own share. A replica that has not yet reported its sales is assumed to have sold
+ * all of that share.
  */
-function commonIn(state: Shared): number {
+function stockAvailableToLog(state: BoundedCounterState): number {
   const { from, log, versions } = state;
   const left = from + total(state);
-  if (!log || isWhole(log)) return left;
+  if (!log || hasAllSnapshots(log)) return left;
   // The replicas' shares of the stock are computed from the snapshots in `versions`. If any is missing, the shares are
   // unknown, so sell nothing.
-  if (versions && !isWhole(versions)) return 0;
-  const unheard = Array.from({ length: log.replicaCount }, (_, replicaId) => replicaId).filter(
+  if (versions && !hasAllSnapshots(versions)) return 0;
+  const unreported = Array.from({ length: log.replicaCount }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
   );
-  return unheard.reduce((sum, replicaId) => sum - partOf(state, replicaId, log.replicaCount), left);
+  return unreported.reduce((sum, replicaId) => sum - remainingShareOf(state, replicaId, log.replicaCount), left);
 }
 
 /** Merges two sets of replica snapshots. If they come from different mode switches, keeps only the newer set. */
-function joined(
+function joinSnapshots(
   a: SwitchSnapshots | undefined,
   b: SwitchSnapshots | undefined,
 ): SwitchSnapshots | undefined {
   if (!a || !b || a.since !== b.since) return (a?.since ?? -1) > (b?.since ?? -1) ? a : b;
-  const of = [...new Set([...a.of, ...b.of])].sort((one, other) => one - other);
+  const of = [...new Set([...a.of, ...b.of])].sort((left, other) => left - other);
   return { ...a, ...join(a, b), of };
 }
 
 function withSnapshot(
-  state: Shared,
+  state: BoundedCounterState,
   { to, replica, since, replicaCount }: ModeSwitchContext,
-): Shared {
+): BoundedCounterState {
   const { up, down } = state;
   return { ...state, [to]: { since, replicaCount, of: [replica], up, down } };
 }
 
-const mayTake = (content: Content, { replica, replicaCount }: ChangeContext): number => {
-  const state = sharedOf(content);
-  return replicaCount === undefined ? commonIn(state) : partOf(state, replica, replicaCount);
+const sellableStock = (content: Content, { replica, replicaCount }: ChangeContext): number => {
+  const state = boundedStateOf(content);
+  return replicaCount === undefined ? stockAvailableToLog(state) : remainingShareOf(state, replica, replicaCount);
 };
 
+/** A bounded counter whose replicas keep their fixed shares, and never transfer spending rights. */
 export const shares: Kind = {
   ...counter,
   name: 'shares',
-  shareOf: mayTake,
+  shareOf: sellableStock,
   change: (seen, change, at) =>
-    takenBy(change) > Math.max(0, mayTake(seen, at)) ? null : counter.change(seen, change, at),
+    takenBy(change) > Math.max(0, sellableStock(seen, at)) ? null : counter.change(seen, change, at),
   limited: (seen, change) => (takenBy(change) > (seen.data ?? 0) ? null : { why: 'share-limit' }),
   join: (a, b) => {
-    const ours = sharedOf(a);
-    const theirs = sharedOf(b);
-    const versions = joined(ours.versions, theirs.versions);
-    const log = joined(ours.log, theirs.log);
+    const ours = boundedStateOf(a);
+    const theirs = boundedStateOf(b);
+    const versions = joinSnapshots(ours.versions, theirs.versions);
+    const log = joinSnapshots(ours.log, theirs.log);
     const gifts = joinTransfers(ours.gifts, theirs.gifts);
     const all = {
       ...counterStateOf(counter.join!(a, b)),
@@ -110,30 +118,30 @@ export const shares: Kind = {
     };
     return contentOf(all);
   },
-  move: (content, moving) => contentOf(withSnapshot(sharedOf(content), moving)),
+  move: (content, moving) => contentOf(withSnapshot(boundedStateOf(content), moving)),
 };
 
 /**
  * Rebalances a bounded counter: this replica gives some of its spending rights to each reachable replica that has
  * fewer.
  */
-function levelled(
+function rebalanceRights(
   content: Content,
   { replica, replicaCount, heard }: ReachablePeers,
 ): Content | null {
-  const state = sharedOf(content);
-  const own = partOf(state, replica, replicaCount);
+  const state = boundedStateOf(content);
+  const own = remainingShareOf(state, replica, replicaCount);
   const amounts = heard
     .map((other) => {
-      const difference = own - Math.max(0, partOf(state, other, replicaCount));
+      const difference = own - Math.max(0, remainingShareOf(state, other, replicaCount));
       return [other, Math.floor(difference / (heard.length + 1))] as const;
     })
     .filter(([, amount]) => amount > 0);
   if (amounts.length === 0) return null;
   const gifts = give(state.gifts, state.versions?.since ?? 0, replica, amounts);
-  const after: Shared = { ...state, gifts };
+  const after: BoundedCounterState = { ...state, gifts };
   return contentOf(after);
 }
 
 /** A bounded counter whose replicas pass unused spending rights to reachable replicas that need them. */
-export const rights: Kind = { ...shares, tend: levelled };
+export const rights: Kind = { ...shares, tend: rebalanceRights };

@@ -23,7 +23,10 @@ export const join = (a: PnCounter, b: PnCounter): PnCounter => ({
   down: greater(a.down, b.down),
 });
 
-/** An incorrect merge, for bug injection: sums both sides, counting shared changes twice. */
+/**
+ * Merges two counters incorrectly, for bug injection. It adds up both sides, so the changes that
+ * they share are counted twice.
+ */
 export const summed = (a: PnCounter, b: PnCounter): PnCounter => ({
   up: sums(a.up, b.up),
   down: sums(a.down, b.down),
@@ -31,5 +34,6 @@ export const summed = (a: PnCounter, b: PnCounter): PnCounter => ({
 
 export const total = ({ up, down }: PnCounter): number => sumOf(up) - sumOf(down);
 
+/** Returns one replica's increments minus its decrements. */
 export const netOf = ({ up, down }: PnCounter, replica: ReplicaId): number =>
   countOf(up, replica) - countOf(down, replica);

@@ -1,6 +1,7 @@
 /**
- * Transfers of spending rights between replicas (bounded counters, Balegas et al. 2015, section III). Only the
- * giver records a transfer, so its rights shrink before the receiver's grow.
+ * Tracks transfers of spending rights between the replicas of a bounded counter (Balegas et al.
+ * 2015, section III). Only the giving replica records a transfer, so its rights shrink before the
+ * receiver's rights grow.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { greater, sums } from '../record.ts';
@@ -16,13 +17,18 @@ export interface RightsTransfers {
   readonly given: Counts;
 }
 
-/** Larger than any replica id, so that `giver * PAIRS + receiver` identifies a pair of replicas. */
+/**
+ * A number larger than any replica id, so that `giver * PAIRS + receiver` identifies a pair of
+ * replicas.
+ */
 const PAIRS = 256;
 
 const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>
   transfers?.since === since ? transfers.given : [];
 
-/** For a bounded counter: the spending rights that a replica has received, minus those it has given away. */
+/**
+ * Returns the spending rights that a replica has received, minus the rights that it has given away.
+ */
 export const gainOf = (
   transfers: RightsTransfers | undefined,
   since: Micros,

@@ -1,6 +1,7 @@
 /**
- * Runs multi-step payments through their state machine (`FlowTable`). All of a customer's payments are stored under the
- * key of that customer's account (`service:name`).
+ * Runs multi-step payments through their state machine (`FlowTable`). Each stage of a payment calls
+ * other services, and the results of those calls select the next stage. All of a customer's
+ * payments are stored under the key of that customer's account (`service:name`).
  */
 import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
@@ -9,22 +10,34 @@ import type { Call, Kind } from '../record.ts';
 import type { FlowCall, FlowTable } from './table.ts';
 import { HASTY, ORDERS, SAGA, TERMINAL, TWO_PHASE, UPI_FLOW } from './tables.ts';
 
-/** Do not reorder these fields: that would change the trace hash of any run whose replies contain a payment. */
+/**
+ * A multi-step payment and its progress. Do not reorder these fields, because that would change the
+ * trace hash of any run whose replies contain a payment.
+ */
 export interface Payment<Stage extends string = string> {
   readonly id: OperationId;
   readonly to?: Key;
   readonly amount: number;
   readonly stage: Stage;
-  /** Indices of the current stage's calls that have succeeded. */
+  /** The indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
-  /** Set after a call times out, if `failover` is on. The payment's later calls try another replica first. */
+  /**
+   * True once a call has timed out, if `failover` is on. The payment's later calls then try another
+   * replica first.
+   */
   readonly late?: true;
-  /** Set if a debit was declined, so that the client is told "insufficient funds" and not "money returned". */
+  /**
+   * True if a debit was declined, so that the client gets the reply "insufficient funds" instead of
+   * "money returned".
+   */
   readonly short?: true;
 }
 
-/** Maximum payments per key. Payments are never deleted, so that a retry is recognised and not paid twice. */
-const MOST = 1000;
+/**
+ * The maximum number of payments per key. Payments are never deleted, so that a retry is recognised
+ * and not paid twice.
+ */
+const MAX_PAYMENTS = 1000;
 const BACKOFF = [1_000_000, 2_000_000, 4_000_000, 8_000_000];
 
 export const paymentsOf = <Stage extends string>({ is }: Content): readonly Payment<Stage>[] =>
@@ -33,29 +46,30 @@ export const paymentsOf = <Stage extends string>({ is }: Content): readonly Paym
 const paymentIn = (content: Content, id: OperationId): Payment | undefined =>
   paymentsOf(content).find((payment) => payment.id === id);
 
+/** Returns the service and the key that a call is sent to. */
 export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, payee = payer) {
   const key = fixed ?? (party === 'payee' ? payee : payer);
   return { service: service ?? bankOf(key), key };
 }
 
-const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
+const amountAtRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
 /** Returns the stage that a payment moves to: `next`, or `onExceeded` if too much money would be at risk. */
-function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
+function stageWithinLimit(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
-  const { each = Infinity, total = Infinity, onExceeded } = table.limit;
-  return amount <= each && atRisk(table, others) + amount <= total ? next : onExceeded;
+  const { each: perPayment = Infinity, total = Infinity, onExceeded } = table.limit;
+  return amount <= perPayment && amountAtRisk(table, others) + amount <= total ? next : onExceeded;
 }
 
 const contentOf = (table: FlowTable, payments: readonly Payment[]): Content => ({
   data: Object.values(table.stages).some((stage) => stage.atRisk)
-    ? atRisk(table, payments)
+    ? amountAtRisk(table, payments)
     : payments.length,
   is: payments as unknown as Json,
 });
 
-/** Indices of the calls that a payment is still waiting for. */
+/** Returns the indices of the calls that a payment is still waiting for. */
 function openSteps({ calls, stages }: FlowTable, { stage, done }: Payment): readonly number[] {
   const steps = stages[stage]!.call?.map((call) => Object.keys(calls).indexOf(call)) ?? [];
   return steps.filter((step) => !done?.includes(step));
@@ -79,7 +93,8 @@ function callOf({ calls, stages }: FlowTable, payment: Payment, payer: Key, step
   };
 }
 
-function advanced(
+/** Returns the payment as it is after the call with index `step` has ended with `result`. */
+function advancePayment(
   table: FlowTable,
   payment: Payment,
   step: number,
@@ -94,7 +109,7 @@ function advanced(
   const onNo = why === 'overload' ? onOverload : onDeclined;
   const next = answer === 'yes' ? onOk : answer === 'no' ? onNo : onTimeout;
   if (next === undefined) return payment;
-  const stage = within(table, others, payment.amount, next);
+  const stage = stageWithinLimit(table, others, payment.amount, next);
   const { reply = 'returned' } = stages[stage]!;
   const isDebit = Object.values(calls)[step]!.act.endsWith('take');
   const isShort = answer === 'no' && why !== 'overload' && isDebit && reply === 'returned';
@@ -107,7 +122,7 @@ function advanced(
   };
 }
 
-function returned(table: FlowTable, seen: Content, result: ChangeFields): Content {
+function applyCallResult(table: FlowTable, seen: Content, result: ChangeFields): Content {
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const payment = paymentIn(seen, parentOperation(call));
@@ -119,7 +134,7 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const at = payments.indexOf(payment);
   return contentOf(
     table,
-    payments.with(at, advanced(table, payment, step, result, payments.toSpliced(at, 1))),
+    payments.with(at, advancePayment(table, payment, step, result, payments.toSpliced(at, 1))),
   );
 }
 
@@ -127,20 +142,20 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   const { onCancel } = table;
   const payments = paymentsOf(seen);
   const result = actionFieldsOf(asked, 'returned');
-  if (result) return returned(table, seen, result);
+  if (result) return applyCallResult(table, seen, result);
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
     // A cancellation may arrive before its payment. Store a placeholder so that the payment never starts.
-    const mark = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
-    return paymentIn(seen, mark.id) ? seen : contentOf(table, [...payments, mark]);
+    const placeholder = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
+    return paymentIn(seen, placeholder.id) ? seen : contentOf(table, [...payments, placeholder]);
   }
   const request =
     table.request === 'pay-to' ? actionFieldsOf(asked, 'pay-to') : asked.kind === 'pay' && asked;
   if (!request) return null;
   if (paymentIn(seen, id)) return seen;
-  if (payments.length >= MOST) return null;
+  if (payments.length >= MAX_PAYMENTS) return null;
   const amount = Number(request.amount);
-  const stage = within(table, payments, amount, table.start);
+  const stage = stageWithinLimit(table, payments, amount, table.start);
   const payment =
     'to' in request
       ? { id, to: String(request['to']), amount, stage, done: [] }
@@ -148,8 +163,11 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   return contentOf(table, [...payments, payment]);
 }
 
-/** Adds the `pay-to` action, which starts a multi-step payment to a named payee. */
-const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
+/**
+ * Returns the properties that add the `pay-to` action, which starts a multi-step payment to a named
+ * payee.
+ */
+const payToProperties = ({ calls }: FlowTable): Partial<Kind> => ({
   acts: [
     {
       name: 'pay-to',
@@ -178,10 +196,10 @@ function flowKind(name: string, table: FlowTable): Kind {
   return {
     name,
     flow: table,
-    ...(table.request === 'pay-to' ? transfers(table) : { only: ['pay'] }),
+    ...(table.request === 'pay-to' ? payToProperties(table) : { only: ['pay'] }),
     initial: () => contentOf(table, []),
     change: (seen, asked, { id = 0 }) => change(table, seen, asked, id),
-    limited: () => sizeLimit(MOST),
+    limited: () => sizeLimit(MAX_PAYMENTS),
     storedResult: (content, id, asked) => {
       if (asked.kind === 'act' && asked.name !== 'pay-to') return 'ok';
       const payment = paymentIn(content, id);
@@ -211,9 +229,9 @@ export const orders = flowKind('orders', ORDERS);
 
 export const terminal: Kind = {
   ...flowKind('terminal', TERMINAL),
-  under: ({ limit: each }) =>
-    typeof each === 'number'
-      ? { change: flowKind('terminal', { ...TERMINAL, limit: { ...TERMINAL.limit, each } }).change }
+  under: ({ limit: perPayment }) =>
+    typeof perPayment === 'number'
+      ? { change: flowKind('terminal', { ...TERMINAL, limit: { ...TERMINAL.limit, each: perPayment } }).change }
       : {},
 };
 

@@ -1,4 +1,7 @@
-/** The format of a multi-step payment ("flow"): a state machine whose stages call other services. See docs/scenario-fields.md. */
+/**
+ * Defines the format of a multi-step payment (a "flow"), which is a state machine whose stages call
+ * other services. The fields are described in docs/scenario-fields.md.
+ */
 import type { Key, Micros } from '../../model.ts';
 
 export interface FlowCall {
@@ -33,8 +36,9 @@ export interface FlowTable {
   failover?: boolean;
 }
 
+/** Returns true if `stage` is final, which means that it makes no calls. */
 export const hasEnded = ({ stages }: FlowTable, stage: string): boolean => !stages[stage]!.call;
 
-/** True if this payment flow can undo a credit, as a saga does. */
+/** Returns true if this payment flow can undo a credit, as a saga does. */
 export const undoesCredit = ({ calls }: FlowTable): boolean =>
   Object.values(calls).some(({ act, of }) => act === 'undo' && calls[of!]!.act === 'give');

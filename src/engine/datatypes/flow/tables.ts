@@ -1,4 +1,7 @@
-/** State machines of the built-in multi-step payments. Keep their calls in order: saved runs store the indices. */
+/**
+ * The state machines of the built-in multi-step payments. Do not reorder their calls, because saved
+ * runs store the calls' indices.
+ */
 import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
@@ -8,7 +11,10 @@ const seconds = (...times: number[]): number[] => times.map((time) => time * 1_0
  * bank, since UPI (India's instant payment system) must reply within 15 s (NPCI circular, April 2025).
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
-/** Retries until the bank answers. This models reconciliation, which at real banks may take until the next day. */
+/**
+ * Settings for a call that is retried until the bank answers. This models reconciliation, which at
+ * real banks may take until the next day.
+ */
 const UNTIL_ANSWERED = { backoff: seconds(5, 10, 20, 40, 60) };
 
 const debit: FlowCall = { act: 'take' };
@@ -95,19 +101,30 @@ export const TWO_PHASE = {
       onTimeout: 'freeing',
     },
     settling: { call: ['commit-debit', 'commit-credit'], ...UNTIL_ANSWERED, onOk: 'paid' },
-    // The abort stage. An abort is final, so the client is told at once, before the banks confirm the rollback.
+    // This is the abort stage. An abort is final, so the client gets its reply at once, before the
+    // banks confirm the rollback.
     freeing: { call: ['refund', 'cancel'], ...UNTIL_ANSWERED, reply: 'returned', onOk: 'returned' },
     ...ENDS,
   },
 } satisfies FlowTable;
 
+/**
+ * A stage of a payment between two banks, whether it runs as a UPI transfer, a saga or a two-phase
+ * commit.
+ */
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/** The Reserve Bank of India caps offline sales at Rs 500 each and Rs 2,000 in total (August 2023). */
+/**
+ * The largest sale that a card terminal approves offline, in rupees. The Reserve Bank of India caps
+ * offline sales at Rs 500 each and Rs 2,000 in total (August 2023).
+ */
 export const FLOOR_LIMIT = 500;
 
-/** A card terminal that approves small sales offline. The shop bears the loss if the bank later declines one. */
+/**
+ * The state machine of a card terminal that approves small sales offline. The shop bears the loss
+ * if the bank later declines such a sale.
+ */
 export const TERMINAL = {
   request: 'pay',
   calls: { debit, refund },

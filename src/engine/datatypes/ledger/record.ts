@@ -8,24 +8,33 @@ import type { ChangeContext, Kind, Limited } from '../record.ts';
 
 interface LedgerEntry {
   readonly id: OperationId;
-  /** Change to the balance in rupees; negative for a payment. */
+  /** The change to the balance, in rupees. It is negative for a payment. */
   readonly amount: number;
   readonly by: ReplicaId;
-  /** The id of the entry that this one cancels. The two entries may reach a replica in either order. */
+  /**
+   * The id of the entry that this entry cancels. The two entries may reach a replica in either
+   * order.
+   */
   readonly undoes?: OperationId;
 }
 
 export interface Ledger {
   /** The initial balance from the scenario, equal on all replicas. */
   readonly from: number;
-  /** Sorted by id. */
+  /** The entries, sorted by id. */
   readonly entries: readonly LedgerEntry[];
-  /** How much each replica may still spend on its own. Set only if the balance is split among replicas. */
+  /**
+   * A bounded counter that tracks how much each replica may still spend without coordination. It is
+   * present only if the balance is split among the replicas.
+   */
   readonly rights?: Content;
 }
 
-/** Maximum number of ledger entries. None is ever deleted, so a full ledger refuses new ones. */
-const MOST = 1000;
+/**
+ * The maximum number of entries in a ledger. Entries are never deleted, so a full ledger refuses
+ * new entries.
+ */
+const MAX_ENTRIES = 1000;
 
 export const ledgerOf = ({ data, is }: Content): Ledger =>
   (is as unknown as Ledger | undefined) ?? { from: data ?? 0, entries: [] };
@@ -44,7 +53,7 @@ const contentOf = (ledger: Ledger): Content => ({
 /** Merges entries, deduplicating a payment that two replicas approved under the same id. */
 const union = (a: readonly LedgerEntry[], b: readonly LedgerEntry[]): readonly LedgerEntry[] =>
   [...a, ...b]
-    .sort((one, other) => one.id - other.id || one.by - other.by)
+    .sort((entry, other) => entry.id - other.id || entry.by - other.by)
     .filter(({ id }, place, all) => all[place - 1]?.id !== id);
 
 const has = (content: Content, id: OperationId | undefined): boolean =>
@@ -52,7 +61,7 @@ const has = (content: Content, id: OperationId | undefined): boolean =>
 
 const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
   const ledger = ledgerOf(seen);
-  const adding = (amount: number, more?: Pick<LedgerEntry, 'undoes'>): Content =>
+  const withEntry = (amount: number, more?: Pick<LedgerEntry, 'undoes'>): Content =>
     contentOf({
       ...ledger,
       entries: union(ledger.entries, [{ id, amount, by: replica, ...more }]),
@@ -61,23 +70,27 @@ const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
   if (has(seen, id)) return seen;
   // An undo is never refused, even if the ledger is full.
   const undo = actionFieldsOf(request, 'undo');
-  if (undo) return adding(0, { undoes: Number(undo['of']) });
-  if (ledger.entries.length >= MOST) return null;
-  if (request.kind === 'add') return adding(request.amount);
+  if (undo) return withEntry(0, { undoes: Number(undo['of']) });
+  if (ledger.entries.length >= MAX_ENTRIES) return null;
+  if (request.kind === 'add') return withEntry(request.amount);
   const given = actionFieldsOf(request, 'give');
-  if (given) return adding(Number(given['amount']));
+  if (given) return withEntry(Number(given['amount']));
   const taken =
     request.kind === 'pay' ? request.amount : actionFieldsOf(request, 'take')?.['amount'];
-  return typeof taken === 'number' && taken <= balanceOf(ledger) ? adding(-taken) : null;
+  return typeof taken === 'number' && taken <= balanceOf(ledger) ? withEntry(-taken) : null;
 };
 
+/**
+ * Creates the function that explains why the ledger refused a request. `bound` is the limit to
+ * report if the balance was sufficient and the ledger was not full.
+ */
 const limitedBy =
   (bound: Limited | null): NonNullable<Kind['limited']> =>
   (seen, request) => {
     const ledger = ledgerOf(seen);
     const taken = bound || request.kind === 'pay' ? takenBy(request) : 0;
     if (taken > Math.max(0, balanceOf(ledger))) return null;
-    return ledger.entries.length >= MOST ? sizeLimit(MOST) : bound;
+    return ledger.entries.length >= MAX_ENTRIES ? sizeLimit(MAX_ENTRIES) : bound;
   };
 
 function join(a: Content, b: Content): Content {
@@ -85,8 +98,11 @@ function join(a: Content, b: Content): Content {
   return contentOf({ ...ours, entries: union(ours.entries, ledgerOf(b).entries) });
 }
 
-/** Rupees paid out by this replica that at least one other replica has not confirmed. */
-function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): number {
+/**
+ * Returns the rupees that this replica has paid out and that at least one other replica has not
+ * confirmed.
+ */
+function unconfirmedSpending(seen: Content, { replica, others = [] }: ChangeContext): number {
   const known = others.map(
     (other) => new Set(other && ledgerOf(other).entries.map(({ id }) => id)),
   );
@@ -97,25 +113,29 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Limits overdrafts. A replica refuses a payment if it would then have paid out more than `limit` that other replicas
- * have not confirmed. Does not apply with a replicated log.
+ * Returns a variant of the ledger that limits overdrafts. A replica refuses a payment if it would
+ * then have paid out more than `limit` that other replicas have not confirmed. The limit does not
+ * apply with a replicated log.
  */
-const within = (limit: number): Partial<Kind> => ({
+const withSpendingLimit = (limit: number): Partial<Kind> => ({
   needsOthers: true,
   change: (seen, request, at) => {
     const taken = takenBy(request);
     if (taken === 0 || has(seen, at.id)) return change(seen, request, at);
-    const isBeyond = (at.others ?? []).length > 0 && unconfirmed(seen, at) + taken > limit;
+    const isBeyond = (at.others ?? []).length > 0 && unconfirmedSpending(seen, at) + taken > limit;
     return isBeyond || taken > balanceOf(ledgerOf(seen)) ? null : change(seen, request, at);
   },
   limited: limitedBy({ why: 'partition-limit' }),
 });
 
-const having = (content: Content | null, left: Content | null): Content | null =>
+const withRights = (content: Content | null, left: Content | null): Content | null =>
   content && left && contentOf({ ...ledgerOf(content), rights: left });
 
-/** Escrow: each replica pays only from its own share of the balance, so the balance never goes negative. */
-function sharedOut(rights: Kind): Partial<Kind> {
+/**
+ * Returns an escrow variant of the ledger. Each replica pays only from its own share of the
+ * balance, so the balance never goes negative.
+ */
+function withEscrow(rights: Kind): Partial<Kind> {
   const rightsIn = (content: Content): Content => {
     const ledger = ledgerOf(content);
     return ledger.rights ?? rights.initial(ledger.from);
@@ -124,12 +144,12 @@ function sharedOut(rights: Kind): Partial<Kind> {
     change: (seen, request, at) =>
       has(seen, at.id)
         ? seen
-        : having(change(seen, request, at), rights.change(rightsIn(seen), request, at)),
+        : withRights(change(seen, request, at), rights.change(rightsIn(seen), request, at)),
     limited: limitedBy({ why: 'share-limit' }),
     shareOf: (content, at) => rights.shareOf!(rightsIn(content), at),
-    join: (a, b) => having(join(a, b), rights.join!(rightsIn(a), rightsIn(b)))!,
-    move: (content, moving) => having(content, rights.move!(rightsIn(content), moving))!,
-    tend: (content, among) => having(content, rights.tend!(rightsIn(content), among)),
+    join: (a, b) => withRights(join(a, b), rights.join!(rightsIn(a), rightsIn(b)))!,
+    move: (content, moving) => withRights(content, rights.move!(rightsIn(content), moving))!,
+    tend: (content, among) => withRights(content, rights.tend!(rightsIn(content), among)),
   };
 }
 
@@ -151,6 +171,6 @@ export const ledgerWith = (rights: Kind): Kind => ({
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
     // Other services may not call this key (`serves: []`), as their debits would bypass the spending limit.
-    return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
+    return { ...(limit === 'share' ? withEscrow(rights) : withSpendingLimit(limit)), serves: [] };
   },
 });

@@ -7,7 +7,7 @@ import { siblings } from './siblings.ts';
 import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
 import type { OrSet } from './state.ts';
 
-const MOST = 500;
+const MAX_ITEMS = 500;
 
 const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
 const contentOf = (state: OrSet): Content => ({
@@ -16,14 +16,14 @@ const contentOf = (state: OrSet): Content => ({
 });
 const ITEM = [{ name: 'item', is: 'text' }] as const;
 
-const changedBy =
+const changeWithTags =
   (tagOf: (state: OrSet, at: ChangeContext) => ChangeTag): Kind['change'] =>
   (seen, change, at) => {
     const state = stateOf(seen);
     const added = actionFieldsOf(change, 'add');
     if (added) {
       const next = add(state, String(added['item']), tagOf(state, at));
-      return next.items.length > MOST ? null : contentOf(next);
+      return next.items.length > MAX_ITEMS ? null : contentOf(next);
     }
     const removed = actionFieldsOf(change, 'remove');
     if (!removed) return null;
@@ -33,7 +33,7 @@ const changedBy =
   };
 
 /** Injected bug: the OR-set's unique tags come from the clock, so two adds within one second share a tag. */
-const byClock = (_: OrSet, { replica, now = 0 }: ChangeContext): ChangeTag => [
+const tagFromClock = (_: OrSet, { replica, now = 0 }: ChangeContext): ChangeTag => [
   replica,
   Math.floor(now / SECOND),
 ];
@@ -45,11 +45,11 @@ export const set: Kind = {
     { name: 'remove', fields: ITEM },
   ],
   initial: () => contentOf(EMPTY),
-  change: changedBy((state, { replica }) => nextTag(state, replica)),
-  limited: () => sizeLimit(MOST),
+  change: changeWithTags((state, { replica }) => nextTag(state, replica)),
+  limited: () => sizeLimit(MAX_ITEMS),
   join: (a, b) => contentOf(join(stateOf(a), stateOf(b))),
   missing: (content, requests) => lacking(new Set(listed(stateOf(content))), requests),
   siblings,
-  mistakes: { 'tags-by-clock': { change: changedBy(byClock) } },
+  mistakes: { 'tags-by-clock': { change: changeWithTags(tagFromClock) } },
   show: (content) => ({ as: 'list', items: listed(stateOf(content)) }),
 };

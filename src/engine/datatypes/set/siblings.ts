@@ -1,6 +1,7 @@
 /**
- * The set with sibling versions: concurrent versions are all kept until the next write (Dynamo §4.4). That write
- * takes their union, as in Dynamo's shopping cart, so removed items can reappear.
+ * A variant of the set that keeps all concurrent versions (siblings) until the next write (Dynamo
+ * paper, section 4.4). That write takes their union, as in Dynamo's shopping cart, so removed items
+ * can reappear.
  */
 import type { Content, Json } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
@@ -10,15 +11,15 @@ import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
 import type { OrSet } from './state.ts';
 
 /**
- * Stores a set's concurrent versions (siblings) as the elements of an observed-remove set (OR-set). Each version is the
- * JSON of its sorted items.
+ * Returns the stored state: an observed-remove set (OR-set) whose elements are the concurrent
+ * versions. Each version is the JSON of its sorted items.
  */
 const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
 const versionsIn = (state: OrSet): readonly (readonly string[])[] =>
   listed(state).map((version) => JSON.parse(version) as string[]);
-const together = (state: OrSet): Set<string> => new Set(versionsIn(state).flat());
+const unionOfVersions = (state: OrSet): Set<string> => new Set(versionsIn(state).flat());
 const contentOf = (state: OrSet): Content => ({
-  data: together(state).size,
+  data: unionOfVersions(state).size,
   is: state as unknown as Json,
 });
 
@@ -27,7 +28,7 @@ export const siblings: Siblings = {
   initial: () => contentOf(EMPTY),
   change: (seen, change, { replica }) => {
     const state = stateOf(seen);
-    const items = together(state);
+    const items = unionOfVersions(state);
     const added = actionFieldsOf(change, 'add');
     const removed = actionFieldsOf(change, 'remove');
     if (added) items.add(String(added['item']));
@@ -38,11 +39,11 @@ export const siblings: Siblings = {
     return contentOf(add(replaced, next, nextTag(state, replica)));
   },
   join: (a, b) => contentOf(join(stateOf(a), stateOf(b))),
-  missing: (content, requests) => lacking(together(stateOf(content)), requests),
+  missing: (content, requests) => lacking(unionOfVersions(stateOf(content)), requests),
   show: (content) => {
     const state = stateOf(content);
     const versions = versionsIn(state);
-    const all = [...together(state)].sort((a, b) => (a < b ? -1 : 1));
+    const all = [...unionOfVersions(state)].sort((a, b) => (a < b ? -1 : 1));
     return versions.length > 1
       ? { as: 'versions', items: versions.map((items) => items.join(', ')), all }
       : { as: 'list', items: versions.flat() };

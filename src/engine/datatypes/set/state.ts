@@ -8,7 +8,10 @@ import { byTag, countOf, greater, isTag } from '../record.ts';
 import type { Counts, ChangeTag } from '../record.ts';
 
 export interface OrSet {
-  /** The items, sorted. Each has the unique ids (tags) of its adds that are still in effect, ordered by `byTag`. */
+  /**
+   * The items in sorted order, each with the unique ids (tags) of its adds that are still in
+   * effect. The tags are ordered by `byTag`.
+   */
   readonly items: readonly (readonly [item: string, tags: readonly ChangeTag[]])[];
   /** A version vector: for each replica, how many of its changes this set has seen. */
   readonly heard: Counts;

@@ -4,13 +4,16 @@ import type { RequestedChange, ChangeContext, Kind, ChangeTag } from '../record.
 import { insert, join, known, lastOf, nextTag, places, remove, replayed, textOf } from './state.ts';
 import type { TextCharacters } from './state.ts';
 
-/** Maximum characters, including tombstones. Small, because each change sends the whole text (up to 33 KB). */
-const MOST = 500;
+/**
+ * The maximum number of characters in a text, including tombstones. It is small because each change
+ * sends the whole text (up to 33 KB).
+ */
+const MAX_CHARACTERS = 500;
 
 /** Matches a character with its combining marks and joiners, by simple rules that all browsers agree on. */
 const GRAPHEME = /.(?:\p{M}|\u200d.?)*/gsu;
 
-const graphemesIn = (textKind: string): readonly string[] => textKind.match(GRAPHEME) ?? [];
+const graphemesIn = (text: string): readonly string[] => text.match(GRAPHEME) ?? [];
 
 const lettersIn = ({ is }: Content): TextCharacters =>
   (is as unknown as TextCharacters | undefined) ?? [];
@@ -19,34 +22,38 @@ const contentOf = (letters: TextCharacters): Content => ({
   is: letters as unknown as Json,
 });
 
-function written(
+function insertText(
   state: TextCharacters,
-  textKind: string,
+  text: string,
   after: ChangeTag | null,
   at: ChangeContext,
 ): Content | null {
-  const graphemes = graphemesIn(textKind);
-  if (state.length + graphemes.length > MOST) return null;
+  const graphemes = graphemesIn(text);
+  if (state.length + graphemes.length > MAX_CHARACTERS) return null;
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/** Counts a string's occurrences in `letters`, taken in id order so that later edits do not split it up. */
-const timesWritten = (letters: TextCharacters, textKind: string): number =>
+/**
+ * Counts how often `text` occurs in `letters`. The characters are taken in id order, so that later
+ * edits do not split an occurrence.
+ */
+const timesWritten = (letters: TextCharacters, text: string): number =>
   letters
     .map(({ sign }) => sign)
     .join('')
-    .split(textKind).length - 1;
+    .split(text).length - 1;
 
 /**
- * Counts the characters that were inserted by acknowledged writes and then lost (not deleted). Returns the larger of
- * two estimates: one compares single characters, the other whole inserted strings.
+ * Counts the characters that were inserted by acknowledged writes and then lost (not deleted).
+ * Returns the larger of two estimates: the first compares single characters, and the second
+ * compares whole inserted strings.
  */
 function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
   const graphemes = new Map<string, number>();
   const texts = new Map<string, number>();
-  const count = (all: Map<string, number>, one: string, more: number) =>
-    all.set(one, (all.get(one) ?? 0) + more);
+  const count = (counts: Map<string, number>, key: string, more: number) =>
+    counts.set(key, (counts.get(key) ?? 0) + more);
   for (const { change, outcome } of requests) {
     const fields = actionFieldsOf(change, 'insert') ?? actionFieldsOf(change, 'write');
     if (!fields || outcome !== 'ok') continue;
@@ -88,23 +95,23 @@ export const textKind: Kind = {
     const state = lettersIn(content);
     // Returns the character ids of the text that the client saw, since its edit positions refer to that text. Omits
     // characters that a last-writer-wins merge has since discarded.
-    const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
+    const visibleTags = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {
-      const after = there().slice(0, Number(inserted['at'])).at(-1) ?? null;
-      return written(state, String(inserted['text']), after, at);
+      const after = visibleTags().slice(0, Number(inserted['at'])).at(-1) ?? null;
+      return insertText(state, String(inserted['text']), after, at);
     }
     const removed = actionFieldsOf(change, 'remove');
     if (removed) {
       const from = Number(removed['at']);
-      return contentOf(remove(state, there().slice(from, from + Number(removed['count']))));
+      return contentOf(remove(state, visibleTags().slice(from, from + Number(removed['count']))));
     }
     const next = actionFieldsOf(change, 'write');
     if (!next) return null;
     const own = at.client === undefined ? null : lastOf(state, at.client);
-    return written(state, String(next['text']), own ?? there().at(-1) ?? null, at);
+    return insertText(state, String(next['text']), own ?? visibleTags().at(-1) ?? null, at);
   },
-  limited: () => sizeLimit(MOST),
+  limited: () => sizeLimit(MAX_CHARACTERS),
   join: (a, b) => contentOf(join(lettersIn(a), lettersIn(b))),
   missing,
   mistakes: {

@@ -1,7 +1,8 @@
 /**
- * A text CRDT based on Fugue (Weidner and Kleppmann 2023, section 4.1), in which concurrently typed passages never
- * interleave. Characters form a tree: a new one becomes its predecessor's right child or, if that place is taken, its
- * successor's left child. Removed characters stay as tombstones.
+ * A text CRDT based on Fugue (Weidner and Kleppmann 2023, section 4.1), in which concurrently typed
+ * passages never interleave. The characters form a tree. A new character becomes its predecessor's
+ * right child or, if that place is taken, its successor's left child. Removed characters stay in
+ * the tree as tombstones.
  */
 import { firstWhere } from '../../bisect.ts';
 import type { ClientId, ReplicaId } from '../../model.ts';
@@ -15,7 +16,9 @@ export interface TextCharacter {
   /** The parent character's id. Null means the root (the start of the text), which has only right children. */
   readonly parent: ChangeTag | null;
   readonly side: 'left' | 'right';
+  /** True if the character has been removed, and is now a tombstone. */
   readonly gone?: true;
+  /** The client that typed the character. */
   readonly by?: ClientId;
 }
 
@@ -28,8 +31,11 @@ function indexOf(letters: TextCharacters, tag: ChangeTag): number {
   return found && isTag(found.tag, tag) ? from : -1;
 }
 
-/** All characters in reading order, including tombstones. Not recursive, because the tree can be very deep. */
-function read(letters: TextCharacters): TextCharacter[] {
+/**
+ * Returns all characters in reading order, including tombstones. Avoids recursion, because the tree
+ * can be very deep.
+ */
+function inReadingOrder(letters: TextCharacters): TextCharacter[] {
   type Children = Record<TextCharacter['side'], number[]>;
   const children = letters.map((): Children | undefined => undefined);
   const first: number[] = [];
@@ -55,16 +61,18 @@ function read(letters: TextCharacters): TextCharacter[] {
   return text;
 }
 
-const seen = (letters: TextCharacters): TextCharacter[] =>
-  read(letters).filter(({ gone }) => !gone);
+const visibleCharacters = (letters: TextCharacters): TextCharacter[] =>
+  inReadingOrder(letters).filter(({ gone }) => !gone);
 
 export const places = (letters: TextCharacters): readonly ChangeTag[] =>
-  seen(letters).map(({ tag }) => tag);
+  visibleCharacters(letters).map(({ tag }) => tag);
 
 export const known = (letters: TextCharacters, tags: readonly ChangeTag[]): readonly ChangeTag[] =>
   tags.filter((tag) => indexOf(letters, tag) >= 0);
 
-/** The id of the visible character before position `at`; null at the start of the text. */
+/**
+ * Returns the id of the visible character before position `at`, or null at the start of the text.
+ */
 export const before = (letters: TextCharacters, at: number): ChangeTag | null =>
   places(letters).slice(0, at).at(-1) ?? null;
 
@@ -91,14 +99,14 @@ function placeAfter(
       side === 'right' && (parent && after ? isTag(parent, after) : parent === after),
   );
   if (!isTaken) return { parent: after, side: 'right' };
-  const all = read(letters);
+  const all = inReadingOrder(letters);
   const place = after === null ? -1 : all.findIndex((letter) => isTag(letter.tag, after));
   // The text is a tree of characters, and `after` already has a right child. So the new character becomes the left
   // child of the character that follows `after` in the text, which is sure to exist.
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
-/** Inserts characters after the one with id `after`, giving them consecutive ids. */
+/** Inserts `graphemes` after the character whose id is `after`, and gives them consecutive ids. */
 export function insert(
   letters: TextCharacters,
   graphemes: readonly string[],
@@ -136,12 +144,12 @@ export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
 }
 
 /**
- * A deliberately buggy text merge, whose result depends on merge order: each character missing from `a` is inserted at
- * its index in `b`.
+ * Merges two texts incorrectly, for bug injection. Each character that `a` lacks is inserted at its
+ * index in `b`, so the result depends on the order of merging.
  */
 export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
-  const text = read(a);
-  for (const [at, letter] of read(b).entries()) {
+  const text = inReadingOrder(a);
+  for (const [at, letter] of inReadingOrder(b).entries()) {
     const here = text.findIndex(({ tag }) => isTag(tag, letter.tag));
     if (here < 0) text.splice(at, 0, letter);
     else if (letter.gone) text[here] = letter;
@@ -153,6 +161,6 @@ export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
 }
 
 export const textOf = (letters: TextCharacters): string =>
-  seen(letters)
+  visibleCharacters(letters)
     .map(({ sign }) => sign)
     .join('');

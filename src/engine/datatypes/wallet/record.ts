@@ -1,4 +1,7 @@
-/** A balance in whole rupees. A payment that would make it negative is refused. */
+/**
+ * The data type of a wallet: a balance in whole rupees. A payment that would make the balance
+ * negative is refused.
+ */
 import type { Kind, KindOf } from '../record.ts';
 
 export const wallet: Kind = {
@@ -12,4 +15,5 @@ export const wallet: Kind = {
   },
 };
 
+/** A data type lookup that treats every key as a wallet. */
 export const allWallets: KindOf = () => wallet;

@@ -2,10 +2,16 @@ import type { Simulation, WriteMark } from '../../simulation/simulation.ts';
 import { hostOf, latestPartitionOf, phoneOf } from '../source.ts';
 import type { Holding, Inserted, LogCell, WriteColumn, WriteSequence } from './types.ts';
 
-/** An inserted column has no rank. */
+/**
+ * A column with its importance (`rank`). Inserted columns, which show a read or a removed entry,
+ * have no rank.
+ */
 type Ranked = Inserted & { readonly rank?: number };
 
-/** Adds the facts of its request to a cell. */
+/**
+ * Creates a function that builds a grid cell, by adding details of the write's request to what a
+ * replica holds.
+ */
 function cellsIn(simulation: Simulation): (holding: Holding) => LogCell {
   const { since = Infinity, until, sides = [] } = latestPartitionOf(simulation) ?? {};
   return (holding) => {
@@ -16,7 +22,8 @@ function cellsIn(simulation: Simulation): (holding: Holding) => LogCell {
     const phone = phoneOf(simulation, record);
     const change = op.f === 'update' && state !== 'read' && state !== 'stale' ? op.change : null;
     const side = sides.findIndex(({ hosts }) => hosts.includes(hostOf(simulation, record)));
-    // A write from before its side changed was made with other replicas than those that are on it now.
+    // Assign the write to a partition side only if it was sent during the partition, and that side
+    // had the same hosts then as it has now.
     const isApart =
       since <= invokedAt &&
       invokedAt < (until ?? Infinity) &&
@@ -33,8 +40,12 @@ function cellsIn(simulation: Simulation): (holding: Holding) => LogCell {
 }
 
 /**
- * Puts the chosen writes, the inserted columns and the marks into one order. `positions` has the most important first,
- * and `replicas` those that get a row. Also returns the marks after the last column.
+ * Builds the columns of the log grid, by merging the chosen writes, the inserted columns (reads and
+ * removed entries) and the marks (faults and repairs) into one order. Also returns the marks that
+ * come after the last column.
+ *
+ * `positions` lists the chosen writes, the most important first. `replicas` lists the replicas that
+ * get a row.
  */
 export function arrange(
   simulation: Simulation,
@@ -49,7 +60,7 @@ export function arrange(
   const ordered = [...places]
     .toSorted((a, b) => a - b)
     .flatMap((position): Ranked[] => {
-      const before = inserted.filter((one) => one.position === position);
+      const before = inserted.filter((column) => column.position === position);
       const rank = positions.indexOf(position);
       if (rank < 0) return before;
       const index = hasLog ? position : null;
@@ -67,9 +78,10 @@ export function arrange(
     return [...new Set(marks.slice(from, passed).map(({ kind }) => kind))];
   };
   const columns = ordered.map(({ id, position, index, at, cells, rank }, place): WriteColumn => {
-    // A mark waits for every entry that some replica had by then, committed or not.
+    // Place a mark after every entry that some replica already had when the mark happened,
+    // committed or not.
     const most = Math.min(...firstArrivals.slice(place));
-    // Marks from before the first column are out of view.
+    // Skip the marks that come before the first column, since they are out of view.
     if (place === 0) takeMarks((mark) => mark.position < position, most);
     const before = takeMarks(
       (mark) => mark.position < position || (mark.position === position && mark.at <= at),

@@ -1,4 +1,7 @@
-/** All the confirmed writes of a run. Those that the same rows hold make one column, with their count. */
+/**
+ * Computes the data of the `log` view that counts all the confirmed writes of a run. Each row is a
+ * replica. Writes that are held by the same replicas are grouped into one column, with their count.
+ */
 import type { OperationRecord } from '../../history/history.ts';
 import { resultsOf } from '../../reading/results.ts';
 import type { ResultCounts } from '../../reading/results.ts';
@@ -19,31 +22,40 @@ import type { CellState, Log, LogColumn } from './types.ts';
 
 interface Counted {
   readonly isCutOff: boolean;
-  /** Of the requests that were sent here. */
+  /** The results of the requests that were sent to this row's host. */
   readonly results: ResultCounts;
-  /** The latest request that a phone sent here. */
+  /** The latest request that the user sent to this row's host. */
   readonly request: ShownRequest | null;
 }
 
-/** Writes that do not survive, and that no row holds, get a last row of their own. */
+/**
+ * The data of the counting `log` view. Lost writes that no row holds are shown in an extra row at
+ * the bottom.
+ */
 export interface CountSnapshot extends Log<Counted, LogColumn> {
   readonly view: 'log';
-  /** How many writes come before the logs part. */
+  /**
+   * The number of writes before the point where the logs diverge, or null if they do not diverge.
+   */
   readonly fork: number | null;
-  /** `confirmed` is `everywhere + atRisk + lost +` those that some row lacks. */
+  /**
+   * The number of confirmed writes. It equals `everywhere + atRisk + lost`, plus the writes that
+   * only some rows hold.
+   */
   readonly confirmed: number;
   readonly everywhere: number;
   readonly atRisk: number;
   readonly lost: number;
 }
 
-/** So few writes get a column each. */
+/** If there are at most this many writes, each write gets its own column. */
 const MAX_SINGLE = 20;
 const MAX_PHONES = 2;
 
 export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountSnapshot {
   const { simulation } = shown;
-  // The rows are one service's replicas, so a pattern of services means the one on display.
+  // The rows show the replicas of a single service. If `mechanism.service` is a pattern rather than
+  // an id, use the service that the page is showing.
   const service =
     Object.keys(simulation.scenario.services).find((id) => id === mechanism.service) ??
     shown.service;
@@ -66,7 +78,9 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
   const runs = new Map<string, { states: (CellState | null)[]; writes: OperationRecord[] }>();
   const totals = { everywhere: 0, atRisk: 0, lost: 0 };
   const discarded: OperationRecord[] = [];
-  // Shared writes stay on their side of those that were lost or came late, and close up over those on their way.
+  // The groups of writes that were lost or arrived late. Writes that every row holds are not
+  // grouped across such a group, which preserves their order. They are grouped across writes that
+  // are still being replicated.
   const landmarks = new Set<string>();
   for (const write of confirmed) {
     const loss = lossOf(write.id);

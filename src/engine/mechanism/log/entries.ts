@@ -1,4 +1,7 @@
-/** The writes of a service that keeps a log: a column for each index, and one for each entry that was removed. */
+/**
+ * Presents the writes of a log-based service as columns of the log grid. There is a column for each
+ * log index, and an extra column for each entry that was removed.
+ */
 import type { ReplicaView } from '../../kernel/ports.ts';
 import type { LogEntry, ReplicaLog } from '../../model.ts';
 import type { Simulation, WriteMark } from '../../simulation/simulation.ts';
@@ -6,8 +9,8 @@ import { firstWhere } from '../../bisect.ts';
 import { latestOf } from './search.ts';
 import type { CellState, Holding, Inserted, LossOf, WriteSequence } from './types.ts';
 
-/** How far from its estimated index a request's entry is looked for. */
-const NEARBY = 64;
+/** How many indices on each side of the estimated index are searched for a request's entry. */
+const SEARCH_RADIUS = 64;
 
 const entryAt = ({ entries, first, length }: ReplicaLog, index: number): LogEntry | undefined =>
   index < length ? entries[index - first] : undefined;
@@ -15,7 +18,10 @@ const entryAt = ({ entries, first, length }: ReplicaLog, index: number): LogEntr
 const isSame = (a: LogEntry, b: LogEntry | undefined): boolean =>
   a.term === b?.term && a.request?.id === b.request?.id;
 
-/** How many of `marks` had passed when a replica got the entry that it has held since. */
+/**
+ * Returns how many of `marks` (faults and repairs) had happened when a replica received the entry
+ * that it has held ever since.
+ */
 const arrivalOf = (marks: readonly WriteMark[], replica: number, index: number, entry: LogEntry) =>
   1 +
   marks.findLastIndex(({ logs }) => {
@@ -50,7 +56,8 @@ export function entriesOf(
   };
   const isCommitted = (entry: LogEntry, index: number): boolean =>
     all.some(({ log, committed }) =>
-      // A snapshot does not say which entry it replaced, so there only the client's acknowledgement tells.
+      // A snapshot does not record which entries it replaced. So at a compacted index, an entry
+      // counts as committed only if its client got an acknowledgement.
       index < log.first
         ? requestOf(entry)?.outcome === 'ok'
         : index <= committed && isSame(entry, entryAt(log, index)),
@@ -68,19 +75,20 @@ export function entriesOf(
     if (at < removed.since) continue;
     for (const [offset, entry] of entries.slice(0, removed.most).entries()) {
       const index = from + offset;
-      // A crash may take an entry from one replica while the others keep it.
+      // Skip an entry that the leading log still has. A crash may remove an entry from one replica
+      // while the others keep it.
       if (isSame(entry, entryAt(longest[0]!.log, index))) continue;
       const id = `${index} ${entry.term}`;
       const cells = replicas.map(() => null);
       if (!gone.has(id)) gone.set(id, { id, position: from, at, index, cells });
-      const replica = replicas.findIndex((one) => one.slot === slot);
+      const replica = replicas.findIndex((view) => view.slot === slot);
       const earlier = marks.filter((mark) => mark.at < at);
       const arrival = arrivalOf(earlier, replica, index, entry);
       gone.get(id)!.cells[replica] = { ...holding(entry, 'discarded'), arrival };
     }
   }
 
-  // Index 0 holds the first configuration.
+  // Start at index 1 or later, because index 0 holds the first configuration.
   const first = Math.max(
     1,
     Math.min(...all.map(({ log }) => (log.length > 0 ? log.first : Infinity))),
@@ -92,7 +100,8 @@ export function entriesOf(
     end,
     inserted: [...gone.values()].toSorted((a, b) => a.index! - b.index!).slice(0, removed.most),
     at(index) {
-      // A snapshot stands for the committed entries that it replaced, never for a cut-off leader's tail.
+      // Find the entry to show for replicas that have compacted this index. It must be a committed
+      // entry, because a snapshot never covers an isolated leader's uncommitted entries.
       const compacted = longest
         .map(({ log }) => entryAt(log, index))
         .find((entry) => entry && isCommitted(entry, index));
@@ -110,10 +119,11 @@ export function entriesOf(
       for (const { log } of longest) {
         const sentAt = (index: number) =>
           (requestOf(entryAt(log, index)) ?? requestOf(entryAt(log, index - 1)))?.invokedAt ?? -1;
-        // A log is nearly in the order in which its requests were sent.
+        // Estimate the index by binary search, since a log is nearly in the order in which its
+        // requests were sent. Then scan around the estimate.
         const near = firstWhere(log.first, log.length, (index) => sentAt(index) >= invokedAt);
-        const last = Math.min(log.length - 1, near + NEARBY);
-        for (let index = Math.max(log.first, near - NEARBY); index <= last; index++)
+        const last = Math.min(log.length - 1, near + SEARCH_RADIUS);
+        for (let index = Math.max(log.first, near - SEARCH_RADIUS); index <= last; index++)
           if (entryAt(log, index)!.request?.id === id) return index;
       }
       return undefined;

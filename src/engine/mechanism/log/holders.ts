@@ -1,4 +1,4 @@
-/** Who holds a confirmed write, and whether it survives. */
+/** Finds out which replicas hold a confirmed write, and whether the write has been lost. */
 import { calleeOf } from '../../datatypes/flow/record.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
@@ -20,11 +20,15 @@ export function roleOf(simulation: Simulation, { slot }: ReplicaView) {
   return role === 'member' ? 'replica' : role;
 }
 
-/** Tells the writes that do not survive. Each call reads only the losses that are new. */
+/**
+ * Creates a function that reports whether a write is lost or at risk. The index of losses is
+ * cached, so each call of this factory reads only the new losses.
+ */
 export function lossesOf({ simulation, cached }: MechanismSource): LossOf {
   const { lostWrites, measurer } = simulation.requests;
   const ordinals = cached('losses', () => new Map<OperationId, number>());
-  // The list is only appended to, unless a lost write returns.
+  // Rebuild the index if its last entry no longer matches. The list of losses is append-only,
+  // except when a lost write reappears.
   const last = Math.min(ordinals.size, lostWrites.length) - 1;
   if (last >= 0 && ordinals.get(lostWrites[last]!.version) !== last) ordinals.clear();
   for (let at = ordinals.size; at < lostWrites.length; at++)
@@ -32,13 +36,18 @@ export function lossesOf({ simulation, cached }: MechanismSource): LossOf {
   let atRisk: ReadonlySet<OperationId> | undefined;
   return (id) => {
     const loss = lostWrites[ordinals.get(id) ?? Infinity];
-    // Only a forked log dooms a write that a live replica still holds.
+    // A lost write can be merely at risk only if a forked log rolled it back, because only then may
+    // a live replica still hold it.
     if (loss?.cause !== 'rollback') return loss && 'lost';
     return (atRisk ??= measurer.writesAtRisk(lostWrites)).has(id) ? 'at-risk' : 'lost';
   };
 }
 
-/** Answers undefined where nothing is recorded: for data that merges, and for writes from before a change of protocol. */
+/**
+ * Creates a function that looks up in the recorded history whether `replica` has a write. The
+ * function returns undefined if there is no record, as for CRDTs and for writes from before a
+ * change of protocol.
+ */
 function recordedAt(simulation: Simulation, replica: ReplicaView) {
   const { writes, requests } = simulation;
   const { branches, agreesBy } = replica.protocol;
@@ -49,7 +58,8 @@ function recordedAt(simulation: Simulation, replica: ReplicaView) {
     if (start?.kind === 'switch' && invokedAt < start.at) return undefined;
     if (branches || ('log' in replica.protocol && agreesBy === 'log')) {
       const { entries, length } = writes.ofReplica(replica.slot).log;
-      // Only the protocol knows the writes that a snapshot has replaced.
+      // Ask the protocol for the operations if it can list them, because only the protocol knows
+      // the writes that a snapshot has replaced.
       logged ??= new Set(
         branches?.operations(replica, 0) ??
           entries.slice(0, length).map((entry) => entry.request?.id),
@@ -59,21 +69,27 @@ function recordedAt(simulation: Simulation, replica: ReplicaView) {
     const position = versions.positionOf(id);
     if (position === undefined || !writes.covers(replica.service)) return undefined;
     if (requests.measurer.world.merges?.(service, op.key)) return undefined;
-    // A write that is nowhere may have been overwritten on purpose.
+    // If no replica has the write, it may have been overwritten on purpose, so the record gives no
+    // answer.
     return versions.isHeld(position) ? versions.is('has', position, replica.id) : undefined;
   };
 }
 
-/** Without a record, a replica has a write if it could receive it, and holds that version or a later one. */
+/**
+ * Creates a function that estimates whether `replica` has a write for which there is no record. The
+ * replica is assumed to have the write if it could receive it, and holds that version or a later
+ * version.
+ */
 function presumedAt(simulation: Simulation, host: string, replica: ReplicaView): Holder['has'] {
   const { scenario, played: run, now } = simulation;
   const latest = latestPartitionOf(simulation);
   const crashedAt = Math.max(
-    ...playedInterventions(scenario, run).map((one) =>
-      one.kind === 'crash' && one.host === host && one.at <= now ? one.at : 0,
+    ...playedInterventions(scenario, run).map((intervention) =>
+      intervention.kind === 'crash' && intervention.host === host && intervention.at <= now ? intervention.at : 0,
     ),
   );
-  // A repair brings nothing to a replica that had crashed by then.
+  // A replica is still isolated if the partition is active, or if the replica crashed before the
+  // repair and is still down.
   const isApart = latest && (latest.until === null || (!replica.up && crashedAt <= latest.until));
   const ownSide = latest?.sides.find(({ hosts }) => hosts.includes(host))?.hosts ?? [];
   return (write) => {
@@ -86,14 +102,17 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
   };
 }
 
-/** The service's replicas or, for a flow such as a dual write, the services that it writes to. */
+/**
+ * Returns the rows that can hold a write: the service's replicas or, for a multi-step payment such
+ * as a dual write, the services that it writes to.
+ */
 export function holdersOf({ simulation, service, key }: MechanismSource, lossOf: LossOf) {
   const flows = simulation.flows && flowStateOf(simulation);
   const callees = Object.entries(flows?.tableOf(service, key)?.calls ?? {})
     .filter(([, call]) => call.of === undefined)
     .slice(0, MAX_ROWS)
     .map(([name, call]): Holder => ({
-      // The payee's service differs from one payment to the next, so its row takes the call's name.
+      // The payee's service differs from one payment to the next, so name that row after the call.
       host:
         call.party === 'payee' && !call.service && !call.key ? name : calleeOf(call, key).service,
       role: 'service',

@@ -1,4 +1,4 @@
-/** Reads a little of a list that grows with the run. */
+/** Reads the end of a list that grows with the run, without copying the whole list. */
 import type { Growing } from '../../history/chunked-list.ts';
 
 export function latestOf<T>(list: Pick<Growing<T>, 'length' | 'at'>, most: number): T[] {

@@ -1,4 +1,7 @@
-/** Raft's logs as its paper draws them: the latest entries, at several moments. */
+/**
+ * Computes the data of the `terms` view, which draws Raft's logs as the Raft paper does. Each panel
+ * shows the latest entries at one point in time.
+ */
 import type { Micros } from '../../model.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { hostsToShow, latestPartitionOf, replicasOf } from '../source.ts';
@@ -10,24 +13,30 @@ import { roleOf } from './holders.ts';
 import type { Log, LogCell } from './types.ts';
 
 interface InTerm {
-  /** Null while it is down. */
+  /** The replica's current term, or null while the replica is down. */
   readonly term: number | null;
-  /** How many times it has started. */
+  /** How many times the replica has started. */
   readonly boots: number;
-  /** True if it crashed and came back since the previous panel, so that no panel shows it down. */
+  /**
+   * True if the replica crashed and restarted since the previous panel, so that no panel shows it
+   * down.
+   */
   readonly hasRestarted?: boolean;
-  /** True if a partition separates it from the row above. */
+  /** True if a partition separates the replica from the replica in the row above. */
   readonly isApart: boolean;
 }
 
-/** An entry of the previous panel that is past the end of its log now is `discarded`. */
+/**
+ * The replicas' logs at one point in time. An entry from the previous panel that now lies past the
+ * end of its log is shown as `discarded`.
+ */
 type Panel = Log<InTerm> & { readonly at: Micros };
 
 export interface TermsSnapshot {
   readonly view: 'terms';
-  /** How many panels there will be once all moments have passed. */
+  /** The number of panels that there will be once all the configured times have passed. */
   readonly capacity: number;
-  /** Empty unless the service keeps a log. */
+  /** The panels, oldest first. The list is empty unless the service keeps a log. */
   readonly panels: readonly Panel[];
 }
 

@@ -1,8 +1,15 @@
-/** The model of every picture of a log: a row for each replica, and a column for each write or run of writes. */
+/**
+ * The data model of every log grid on the page. A grid has a row for each replica, and a column for
+ * each write or group of writes. Marks between the columns show faults, repairs and protocol
+ * changes.
+ */
 import type { Micros, OperationId } from '../../model.ts';
 import type { WriteMark } from '../../simulation/simulation.ts';
 
-/** A confirmed write that does not survive. It is `at-risk` while a live replica holds it, and `lost` once none does. */
+/**
+ * The status of a confirmed write that will not survive. It is `at-risk` while a live replica holds
+ * it, and `lost` once none does.
+ */
 type Loss = 'at-risk' | 'lost';
 export type LossOf = (id: OperationId) => Loss | undefined;
 
@@ -11,72 +18,96 @@ export type CellState =
   | 'confirmed'
   | 'declined'
   | 'waiting'
-  // In effect, though its client heard no answer.
+  // The write took effect, but its client received no answer.
   | 'applied'
-  // Removed without ever being confirmed.
+  // The write was removed without ever being confirmed.
   | 'discarded'
-  // A committed entry that no client wrote: the first of its term, or a later one.
+  // A committed entry that no client wrote. It is `elected` if it is the first entry of its term,
+  // and `no-op` otherwise.
   | 'elected'
   | 'no-op'
   | 'read'
   | 'stale'
-  // Where confirmed writes are counted: in every row, only since the repair, in some rows, or not in this one.
+  // These four states are for the grid that counts confirmed writes. The writes are in every row
+  // (`shared`), in this row only since the repair (`caught-up`), in this row but not in all
+  // (`new`), or not in this row (`missing`).
   | 'shared'
   | 'caught-up'
   | 'new'
   | 'missing';
 
-/** What a replica holds at one position. */
+/** What a replica holds at one position in the sequence of writes. */
 export interface Holding {
   readonly state: CellState;
-  /** Absent from a run of writes, and from a log entry that no client wrote. */
+  /**
+   * The request that made the write. It is absent for a group of writes, and for a log entry that
+   * no client wrote.
+   */
   readonly request?: OperationId | undefined;
-  /** True if this replica was one of the W that confirmed it. */
+  /** True if this replica was in the write quorum that confirmed the write. */
   readonly isAcknowledger?: boolean;
   readonly term?: number;
-  /** True if some leader has committed it, whether or not this replica knows. */
+  /** True if some leader has committed the entry, whether or not this replica knows that. */
   readonly isCommitted?: boolean;
-  /** True if it reached this replica only after a mark that stands to its right. */
+  /**
+   * True if the write reached this replica only after a fault or repair that is drawn to the right
+   * of the write.
+   */
   readonly isLate?: boolean;
-  /** In a log: how many of the marks had passed when it reached this replica. */
+  /**
+   * How many marks (faults and repairs) had happened when the entry reached this replica. It is set
+   * only for log-based services.
+   */
   readonly arrival?: number;
 }
 
 export interface LogCell extends Omit<Holding, 'arrival'> {
-  /** The phones that sent it. */
+  /** The user-controlled clients that sent the cell's writes. */
   readonly clients: readonly string[];
-  /** What it pays. Absent from a payment's read. */
+  /** The amount of the payment. It is absent if the cell shows the read that a payment made. */
   readonly amount?: number | undefined;
-  /** The side that it was sent to in the latest partition, as an index of that partition's sides. */
+  /**
+   * The side of the latest partition to which the write was sent, as an index into that partition's
+   * sides.
+   */
   readonly side?: number | undefined;
-  /** The term of another entry that this replica had here before. */
+  /** The term of a different entry that this replica previously had at this index. */
   readonly replaces?: number;
 }
 
 export interface LogColumn {
-  /** How many writes it stands for. */
+  /** The number of writes that the column represents. */
   readonly count: number;
-  /** By row. */
+  /** The column's cell in each row, or null where the row has nothing to show. */
   readonly cells: readonly (LogCell | null)[];
 }
 
-/** A column of one write, in its place among the others. */
+/** A column that shows a single write, in the order of the writes. */
 export interface WriteColumn extends LogColumn {
   readonly id: string;
-  /** Null without a log. */
+  /** The write's log index, or null if the service has no log. */
   readonly index: number | null;
-  /** The terms of its cells, ascending. There are several where the logs conflict. */
+  /**
+   * The terms of the column's cells, in ascending order. There are several terms where the logs
+   * conflict.
+   */
   readonly terms: readonly number[];
-  /** Where not all fit, the columns of the highest rank give way. */
+  /**
+   * The column's priority, where 0 is the most important. If not all columns fit, those with the
+   * highest rank are hidden first.
+   */
   readonly rank: number;
-  /** How many writes before it are left out. */
+  /** The number of writes that are left out just before this column. */
   readonly skipped: number;
-  /** What happened just before it. */
+  /** The faults, repairs and protocol changes that happened just before this column. */
   readonly marks: readonly WriteMark['kind'][];
 }
 
 export interface LogRow {
-  /** For a flow, a service that it writes to. */
+  /**
+   * The replica's host. For a multi-step payment, it is instead a service that the payment writes
+   * to.
+   */
   readonly host: string;
   readonly role: 'leader' | 'candidate' | 'follower' | 'replica' | 'down' | 'service' | 'discarded';
 }
@@ -86,9 +117,9 @@ export interface Log<Row, Column = WriteColumn> {
   readonly columns: readonly Column[];
 }
 
-/** A column that has no position of its own: a read, or a removed log entry. */
+/** An extra column that is not in the sequence of writes: a read, or a removed log entry. */
 export interface Inserted extends Pick<WriteColumn, 'id' | 'index'> {
-  /** It stands before the write at this position. */
+  /** The position of the write before which this column is drawn. */
   readonly position: number;
   readonly at: Micros;
   readonly cells: readonly (Holding | null)[];
@@ -97,10 +128,12 @@ export interface Inserted extends Pick<WriteColumn, 'id' | 'index'> {
 /** A service's writes in order: the entries of its log, or its versions. */
 export interface WriteSequence {
   readonly hasLog: boolean;
-  /** Positions run from `first` up to, but not including, `end`. */
+  /**
+   * The first position in the sequence. Positions run from `first` up to, but not including, `end`.
+   */
   readonly first: number;
   readonly end: number;
-  /** By replica. */
+  /** Returns what each replica holds at `position`, indexed by replica. */
   at(position: number): readonly (Holding | null)[];
   positionOf(id: OperationId): number | undefined;
   readonly inserted: readonly Inserted[];

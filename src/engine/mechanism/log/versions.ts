@@ -1,4 +1,7 @@
-/** The writes of a service without a log. A replica has a write if its data is that version, or was built on it. */
+/**
+ * Presents the writes of a service without a log as columns of the log grid. A replica counts as
+ * having a write if its data is that version, or was built on it.
+ */
 import type { ReplicaView } from '../../kernel/ports.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { firstWhere } from '../../bisect.ts';
@@ -14,7 +17,10 @@ export function versionsOf(
   const { service } = replicas[0]!;
   const { versions, marks } = writes.ofService(service);
 
-  /** A payment reads before it writes, so it counts too. */
+  /**
+   * Returns a column for the user's latest read, if any. A payment counts as a read too, because it
+   * reads before it writes.
+   */
   function latestRead(): Inserted[] {
     const name = Object.keys(simulation.scenario.services)[service];
     const read = simulation.manualOperations.findLast(
@@ -53,7 +59,8 @@ export function versionsOf(
       const loss = lossOf(id);
       const stateAt = (has: boolean): CellState | null => {
         if (loss) return loss;
-        // A confirmed write that is nowhere and not lost was overwritten on purpose.
+        // A confirmed write that no replica has, but that is not lost, was overwritten on purpose.
+        // Keep showing it as confirmed.
         if (outcome === 'ok') return has || !versions.isHeld(position) ? 'confirmed' : null;
         if (!outcome) return has ? 'waiting' : null;
         return has ? 'applied' : 'discarded';

@@ -1,4 +1,7 @@
-/** The log view, write by write. Its work depends on the number of columns, not on the length of the run. */
+/**
+ * Computes the data of the `log` view that gives each write its own column. The cost depends on the
+ * number of columns, not on the length of the run.
+ */
 import type { OperationId } from '../../model.ts';
 import { modePreset } from '../../scenario/presets.ts';
 import type { Side } from '../../scenario/sides.ts';
@@ -14,18 +17,22 @@ import { versionsOf } from './versions.ts';
 
 export interface WritesSnapshot extends Log<{ readonly region: string }> {
   readonly view: 'writes';
-  /** Those of the latest partition, even after its repair. */
+  /** The sides of the latest partition, even if it has been repaired. */
   readonly sides: readonly Side[];
-  /** What happened after the last column. */
+  /** The faults, repairs and protocol changes that happened after the last column. */
   readonly marks: WriteColumn['marks'];
 }
 
 const MAX_REPLICAS = 9;
-/** How many of the latest losses, and of the phones' latest writes, compete for a column. */
+/** How many of the latest lost writes are candidates for a column. */
 const LOSSES = 256;
+/** How many of the user's latest writes are candidates for a column. */
 const PHONE_WRITES = 4;
 
-/** Null for blocks, flows and data that merges, where a replica's state does not name its writes. */
+/**
+ * Returns the data of the write-by-write `log` view. Returns null for blockchains, multi-step
+ * payments and CRDTs, where a replica's state does not identify its writes.
+ */
 export function writesOf(
   source: MechanismSource,
   { hosts }: LogMechanism,
@@ -61,7 +68,8 @@ export function writesOf(
     lost: positionsOf(losses.map(({ version }) => version)),
   });
 
-  // A system's `hosts` may all be another service's than the one on display.
+  // Fall back to all replicas if none is in `hosts`, which may list only the hosts of another
+  // service.
   const wanted = byHost.filter(([host]) => hosts?.includes(host));
   const shown = (wanted.length > 0 ? wanted : byHost).slice(0, MAX_REPLICAS);
   const ids = shown.map(([, { id }]) => id);
