@@ -1,13 +1,16 @@
 /**
- * A network of sites joined by links (fibres). A message's route and per-link times are fixed when it is sent.
- * Later changes to a link affect it as follows:
- * - Cut: a message on the link is dropped at once; one yet to enter it is dropped at the cut.
- * - Heal: a message that has not reached the cut continues.
- * - Routing update, after `detectionDelay`: a message heading for a cut link is rerouted from its next site.
- * - Set or storm: a message yet to enter the link is retimed on the same route.
+ * Simulates a network of sites joined by links (fibres). A message's route, and its times on each
+ * link, are fixed when it is sent. Later changes to a link affect the message as follows:
+ * - Cut: a message on the link is dropped at once. A message that has yet to enter the link is
+ *   dropped when it reaches the cut.
+ * - Heal: a message that has not yet reached the cut continues.
+ * - Routing update, after `detectionDelay`: a message heading for a cut link is rerouted from its
+ *   next site.
+ * - A new loss or delay setting, or a storm: a message that has yet to enter the link is retimed on
+ *   the same route.
  *
- * Retransmission, blocks, holds, duplicates and host queues are in kernel/. Simplification: a link's capacity adds
- * transmission time, but messages do not queue for the link.
+ * Retransmission, blocks, holds, duplicates and host queues are implemented in kernel/. As a
+ * simplification, a link's capacity adds transmission time, but messages do not queue for the link.
  */
 import { purpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
@@ -30,13 +33,13 @@ export interface NetworkSpec {
   readonly paths?: readonly PathSpec[];
   /** How long routing tables take to learn of a cut or heal. */
   readonly detectionDelay: Micros;
-  /** A message's size. Needed only if a link has a capacity. */
+  /** Returns a message's size in bytes. It is needed only if a link has a capacity. */
   readonly bytes?: (transit: Transit) => number;
 }
 
-/** Delay between two replicas at the same site. */
-const LOCAL: Micros = 50;
-const WHOLE = -1;
+/** The delay of a message between two replicas at the same site. */
+const SAME_SITE_DELAY: Micros = 50;
+const NOT_CUT = -1;
 const LOSS = purpose('loss');
 const DUPLICATE = purpose('duplicate');
 
@@ -47,15 +50,21 @@ type Flying = readonly (Transit | undefined)[];
 
 export class FibreNetwork implements Network {
   private readonly spec: NetworkSpec;
-  /** The routes with no link cut. A message that has no working route follows these until it is lost at a cut. */
+  /**
+   * The routing table for a network without cuts. A message that has no working route follows this
+   * table until it is lost at a cut.
+   */
   private readonly faultFreeRoutes: RoutingTable;
   private readonly latencies: LinkLatencies;
   private cutPositions: Int16Array;
   private changedAt: Float64Array;
-  /** By link: 1 if the routing tables consider it cut. */
+  /** For each link, 1 if the routing tables consider it cut, and 0 otherwise. */
   private isKnownCut: Uint8Array;
   private table: RoutingTable;
-  /** Paths computed from `table`, with the same indexing. Clones share the cache until the table changes. */
+  /**
+   * A cache of the paths computed from `table`, with the same indexing. Clones share the cache
+   * until the table changes.
+   */
   private pathCache: (LinkPath | undefined)[];
   /**
    * Caches the routes on which no link has a fault, so that messages on them skip hop-by-hop planning. An entry is null
@@ -76,7 +85,7 @@ export class FibreNetwork implements Network {
     this.fastPaths = original?.fastPaths ?? new Array<FastPath>(this.table.length);
     this.hasDuplication = spec.fibres.some(({ duplication }) => duplication);
     this.cutPositions =
-      original?.cutPositions.slice() ?? new Int16Array(spec.fibres.length).fill(WHOLE);
+      original?.cutPositions.slice() ?? new Int16Array(spec.fibres.length).fill(NOT_CUT);
     this.changedAt = original?.changedAt.slice() ?? new Float64Array(spec.fibres.length);
     this.isKnownCut = original?.isKnownCut.slice() ?? new Uint8Array(spec.fibres.length);
     this.conditions = original?.conditions.clone() ?? new Conditions(spec.fibres);
@@ -101,12 +110,12 @@ export class FibreNetwork implements Network {
     if (path === undefined) path = this.fastPaths[place] = this.fastPath(fromSite, toSite, draws);
     if (path === null || resent !== null) return this.planRoute(now, transit, draws);
     transit.course = path;
-    transit.dueAt = now + (path.duration(transit) || LOCAL);
+    transit.dueAt = now + (path.duration(transit) || SAME_SITE_DELAY);
   }
 
   private fastPath(from: number, to: number, draws: KeyedRandom): FastPath | null {
     const hops = this.pathBetween(from, to).map(({ fibre, forward }) => {
-      const isPlain = this.cutPositions[fibre] === WHOLE && this.conditions.isUnimpaired(fibre);
+      const isPlain = this.cutPositions[fibre] === NOT_CUT && this.conditions.isUnimpaired(fibre);
       const isOpen = isPlain && this.spec.fibres[fibre]!.capacity === undefined;
       return isOpen ? this.latencies.hop(fibre, forward, draws) : null;
     });
@@ -121,7 +130,7 @@ export class FibreNetwork implements Network {
     const at = now + transit.accessBefore;
     const access = at > now ? [{ fibre: -1, forward: true, enter: now, exit: at }] : NOWHERE;
     this.completeRoute(transit, access, transit.fromSite, at, draws);
-    if (transit.route.length === 0) transit.dueAt = now + LOCAL;
+    if (transit.route.length === 0) transit.dueAt = now + SAME_SITE_DELAY;
     this.predictDrop(transit, now, draws);
   }
 
@@ -135,14 +144,14 @@ export class FibreNetwork implements Network {
   }
 
   cut(now: Micros, fibre: number, where: number, flying: Flying, draws: KeyedRandom): boolean {
-    if (this.cutPositions[fibre] !== WHOLE) return false;
+    if (this.cutPositions[fibre] !== NOT_CUT) return false;
     this.cutPositions[fibre] = where;
     this.changedAt[fibre] = now;
     this.clearFastPaths();
     // Scan all messages in flight: cuts are too rare to justify an index by link.
     for (const transit of flying) {
       if (transit?.status !== 'flying') continue;
-      const leg = transit.route.find((each) => each.fibre === fibre && now < each.exit);
+      const leg = transit.route.find((candidate) => candidate.fibre === fibre && now < candidate.exit);
       if (!leg) continue;
       if (leg.enter <= now) transit.doom = deathOn(leg, now, 'cut');
       else this.predictDrop(transit, now, draws);
@@ -151,8 +160,8 @@ export class FibreNetwork implements Network {
   }
 
   heal(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): boolean {
-    if (this.cutPositions[fibre] === WHOLE) return false;
-    this.cutPositions[fibre] = WHOLE;
+    if (this.cutPositions[fibre] === NOT_CUT) return false;
+    this.cutPositions[fibre] = NOT_CUT;
     this.changedAt[fibre] = now;
     this.clearFastPaths();
     for (const transit of flying) {
@@ -187,7 +196,7 @@ export class FibreNetwork implements Network {
   updateTables(now: Micros, flying: Flying, draws: KeyedRandom): void {
     let changed = false;
     this.cutPositions.forEach((where, fibre) => {
-      const isCut = where === WHOLE ? 0 : 1;
+      const isCut = where === NOT_CUT ? 0 : 1;
       // Routing notices a cut or heal only once it has lasted for `detectionDelay`.
       if (
         this.isKnownCut[fibre] === isCut ||
@@ -307,7 +316,7 @@ export class FibreNetwork implements Network {
     transit.doom = null;
     for (const leg of transit.route) {
       if (leg.fibre < 0 || leg.exit < now) continue;
-      if (this.cutPositions[leg.fibre] === WHOLE && this.conditions.isUnimpaired(leg.fibre))
+      if (this.cutPositions[leg.fibre] === NOT_CUT && this.conditions.isUnimpaired(leg.fibre))
         continue;
       transit.doom = this.dropOn(leg, transit, now, draws);
       if (transit.doom) return;
@@ -327,7 +336,7 @@ export class FibreNetwork implements Network {
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }
     const where = this.cutPositions[fibre]!;
-    if (where !== WHOLE) {
+    if (where !== NOT_CUT) {
       const share = forward ? where : 1000 - where;
       const cutAt = enter + Math.floor((length * share) / 1000);
       if (cutAt >= now && cutAt <= lostAt) return { at: cutAt, why: 'cut', fibre, where };

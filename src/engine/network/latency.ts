@@ -12,7 +12,10 @@ import type { FibreSpec } from './routing.ts';
 type LinkLatencyClass = MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
 export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, Delay>>>;
 
-/** End-to-end latency between two sites. Overrides the latencies of the links on the route. */
+/**
+ * The end-to-end latency between two sites, which overrides the latencies of the links on the
+ * route.
+ */
 export interface PathSpec {
   readonly from: number;
   readonly to: number;
@@ -21,14 +24,17 @@ export interface PathSpec {
 }
 
 interface Path extends PathSpec {
-  /** Sum of the links' expected latencies along the shortest route between the two sites. */
+  /** The sum of the links' expected latencies along the shortest route between the two sites. */
   readonly expectedLatency: number;
-  /** Identifies this path to the random number generator. Negative, to avoid clashing with link indices. */
+  /**
+   * The key that identifies this path to the random number generator. It is negative, so that it
+   * cannot clash with a link index.
+   */
   readonly randomKey: number;
 }
 
 const LATENCY = purpose('latency');
-/** By convention, the kinds of reply messages end in -reply or -ack. */
+/** Matches the kinds of reply messages, which by convention end in -reply or -ack. */
 const ANSWERS = /-(?:reply|ack)$/;
 const COPY_ANSWERS: ReadonlySet<string> = new Set([
   'copy-ack',

@@ -2,7 +2,10 @@ import { expected } from '../kernel/delay.ts';
 import { distances } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
-/** The indexes of those `targets` (sites) that are nearest to the site `from`. Empty if `fibres` reach none. */
+/**
+ * Returns the indices in `targets` of the sites that are nearest to the site `from`. The result is
+ * empty if no target is reachable.
+ */
 export function nearestSites(
   siteCount: number,
   fibres: readonly Pick<FibreSpec, 'a' | 'b' | 'latency'>[],

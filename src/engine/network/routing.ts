@@ -1,29 +1,38 @@
-/** Shortest-path routing tables by expected latency. Ties go to the lower link index, for determinism. */
+/**
+ * Computes shortest-path routing tables by expected latency. Ties go to the lower link index, so
+ * that routing is deterministic.
+ */
 import { expected } from '../kernel/delay.ts';
 import type { Delay } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import type { ClassDelays } from './latency.ts';
 
 export interface FibreSpec {
-  /** Site indices of the link's two ends. */
+  /** The site index of one end of the link. `b` is the other end. */
   readonly a: number;
   readonly b: number;
   readonly latency: Delay;
-  /** Latency from `b` to `a`, if different. Routing uses only `latency`. */
+  /** The latency from `b` to `a`, if it differs from `latency`. Routing uses only `latency`. */
   readonly reverse?: Delay;
-  /** Overrides `latency` and `reverse` by message class. */
+  /** Latencies by message class, which override `latency` and `reverse`. */
   readonly classes?: ClassDelays;
-  /** Extra delay for a link between regions. */
+  /** The extra delay of a link between regions. */
   readonly remote?: Micros;
-  /** Probability that a message entering the link is lost. */
+  /** The probability that a message entering the link is lost. */
   readonly loss: number;
-  /** Probability that a replica-to-replica message is duplicated if this is its first link. */
+  /**
+   * The probability that a message between replicas is duplicated, if this link is the first on its
+   * route.
+   */
   readonly duplication?: number;
-  /** Bytes per second. Absent means unlimited. */
+  /** The link's capacity in bytes per second. If absent, the capacity is unlimited. */
   readonly capacity?: number;
 }
 
-/** The next link from `site` to `destination`, at [destination * sites + site]; -1 if there is no route. */
+/**
+ * A table of next hops. The entry at `destination * sites + site` is the next link from `site`
+ * towards `destination`, or -1 if there is no route.
+ */
 export type RoutingTable = Int16Array;
 
 export function routingTable(

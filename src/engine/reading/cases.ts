@@ -1,4 +1,7 @@
-/** Breaks a metric down into "cases": the operations or accounts behind it, each with an amount. */
+/**
+ * Breaks a metric down into "cases", which are the operations or accounts behind its value, each
+ * with an amount.
+ */
 import { sum } from 'd3-array';
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -14,7 +17,8 @@ import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
 /**
- * A metric's breakdown lists at most this many items of each kind (e.g. overdrafts), and this many operations per item.
+ * The maximum number of cases of each kind (such as overdrafts) that a metric's breakdown lists. It
+ * also limits the operations that are listed per case.
  */
 export const CASES_MAX = 50;
 
@@ -26,26 +30,33 @@ interface CaseOperation {
   readonly isRead: boolean;
   readonly outcome: Outcome | null;
   readonly why: OperationRecord['why'];
-  /** The requested payment amount; 0 if the operation is not a payment. */
+  /** The requested payment amount, or 0 if the operation is not a payment. */
   readonly amount: number;
 }
 
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** The operations that make up this item in a metric's breakdown. Empty if the item is just an account's balance. */
+  /**
+   * The operations that make up this case. The list is empty if the case is just an account's
+   * balance.
+   */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** For an overdraft, the account's balance before the payments that overdrew it. */
   readonly balanceBefore?: number | undefined;
-  /** When the payment was applied to the account. Set only for a payment that was applied late. */
+  /**
+   * When the payment was applied to the account. It is set only for a payment that was applied
+   * late.
+   */
   readonly postedAt?: Micros | undefined;
 }
 
 export interface CaseGroup {
   readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
-  /** The number of cases in the group, including those left out of `listedCases`. `amount` includes them too. */
+  /** The number of cases in the group, including those that are left out of `listedCases`. */
   readonly count: number;
+  /** The total amount of all the cases in the group, including those that are not listed. */
   readonly amount: number;
   /** The cases to display, in time order, except that those with a manual or scripted request come first. */
   readonly listedCases: readonly Case[];
@@ -56,17 +67,17 @@ interface Found extends Omit<Case, 'operations'> {
   readonly operations: readonly OperationRecord[];
 }
 
-function paidBy(one: OperationRecord): number {
-  const payment = one.op.f === 'update' ? actionFieldsOf(one.op.change, 'pay-to') : null;
-  return payment ? Number(payment['amount']) : paymentAmountOf(one);
+function paidBy(record: OperationRecord): number {
+  const payment = record.op.f === 'update' ? actionFieldsOf(record.op.change, 'pay-to') : null;
+  return payment ? Number(payment['amount']) : paymentAmountOf(record);
 }
 
-const ofOperation = (one: OperationRecord, kind: Found['kind'] = null): Found => ({
+const ofOperation = (record: OperationRecord, kind: Found['kind'] = null): Found => ({
   kind,
-  service: one.service,
-  key: one.op.key,
-  operations: [one],
-  amount: paidBy(one),
+  service: record.service,
+  key: record.op.key,
+  operations: [record],
+  amount: paidBy(record),
 });
 
 const ofAccount = (service: string, key: Key, amount: number): Found => ({
@@ -77,14 +88,17 @@ const ofAccount = (service: string, key: Key, amount: number): Found => ({
   amount,
 });
 
-/** Payments that were credited without a debit, or that ended with a debit and no credit. */
+/**
+ * Returns the payments that were credited without a debit, or that ended with a debit and no
+ * credit.
+ */
 export function unbalanced(run: Simulation): Found[] {
   const money = moneyIn(run);
   const open = new Set(openIn(run).map(({ id }) => id));
-  return run.history.flatMap((one) => {
-    const { taken = false, given = false } = money?.posted(one.id) ?? {};
-    if (taken === given || (taken && open.has(one.id))) return [];
-    return [{ ...ofOperation(one), amount: given ? paidBy(one) : -paidBy(one) }];
+  return run.history.flatMap((record) => {
+    const { taken = false, given = false } = money?.posted(record.id) ?? {};
+    if (taken === given || (taken && open.has(record.id))) return [];
+    return [{ ...ofOperation(record), amount: given ? paidBy(record) : -paidBy(record) }];
   });
 }
 
@@ -99,22 +113,22 @@ function find(reading: Reading, run: Simulation): Found[] {
   switch (measured?.measure) {
     case 'discrepancies':
     case 'discrepancyAmount':
-      return discrepancies(run, measured).found.map((one) => ({
-        kind: DISCREPANCIES.find((kind) => CONFLICTS[kind] === one.kind)!,
-        service: record(one.payments[0]?.id ?? -1)?.service ?? '',
-        key: one.key,
-        operations: one.payments.map(({ id }) => record(id)),
-        amount: one.rupees,
-        balanceBefore: one.from,
-        postedAt: one.paidAt,
+      return discrepancies(run, measured).found.map((conflict) => ({
+        kind: DISCREPANCIES.find((kind) => CONFLICTS[kind] === conflict.kind)!,
+        service: record(conflict.payments[0]?.id ?? -1)?.service ?? '',
+        key: conflict.key,
+        operations: conflict.payments.map(({ id }) => record(id)),
+        amount: conflict.rupees,
+        balanceBefore: conflict.from,
+        postedAt: conflict.paidAt,
       }));
     case 'availability':
       return selectOperations(run, measured)
-        .filter((one) => one.outcome !== null && !isServed(one))
-        .map((one) => ofOperation(one, 'unanswered'));
+        .filter((request) => request.outcome !== null && !isServed(request))
+        .map((request) => ofOperation(request, 'unanswered'));
     case 'stored':
       return (
-        storedAt(run, measured)?.map((one) => ofAccount(one.service, one.key, one.value)) ?? []
+        storedAt(run, measured)?.map((stored) => ofAccount(stored.service, stored.key, stored.value)) ?? []
       );
     case 'moneyCreated':
       return unbalanced(run);
@@ -138,21 +152,21 @@ function find(reading: Reading, run: Simulation): Found[] {
 /** Lists, in groups, the operations or accounts that make up a metric. Does not modify the simulation. */
 export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
   const { clients, sites } = run.scenario;
-  const described = (one: OperationRecord): CaseOperation => ({
-    operationId: one.id,
-    client: clients[one.client]!.id,
-    site: sites[one.place]!.id,
-    at: one.invokedAt,
-    isRead: one.op.f === 'read',
-    outcome: one.outcome,
-    why: one.why,
-    amount: paidBy(one),
+  const described = (record: OperationRecord): CaseOperation => ({
+    operationId: record.id,
+    client: clients[record.client]!.id,
+    site: sites[record.place]!.id,
+    at: record.invokedAt,
+    isRead: record.op.f === 'read',
+    outcome: record.outcome,
+    why: record.why,
+    amount: paidBy(record),
   });
   const isOwn = ({ operations }: Found): boolean => operations.some(({ byHand }) => byHand);
   const found = find(reading, run);
   return [...new Set(found.map(({ kind }) => kind))].map((kind) => {
-    const all = found.filter((one) => one.kind === kind);
-    const listedCases = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))]
+    const all = found.filter((item) => item.kind === kind);
+    const listedCases = [...all.filter(isOwn), ...all.filter((item) => !isOwn(item))]
       .slice(0, CASES_MAX)
       .map(({ service, key, amount, balanceBefore, postedAt, operations }) => ({
         service,

@@ -1,16 +1,21 @@
-/** A metric's value. Null if there is none yet, or the measured request got no reply. */
+/**
+ * A metric's value. It is null if there is no value yet, or if the measured request got no reply.
+ */
 export type ReadingValue = number | string | boolean | null;
 
 export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
-/** Compares a metric with `to`. A string `to` names another metric, unless it is one of `OUTCOMES`. */
+/**
+ * A comparison of a metric (a "reading") with the value `to`. A string `to` names another metric,
+ * unless it is one of `OUTCOMES`.
+ */
 export type Condition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];
 
 export const OUTCOMES: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
 
-/** True if a condition's right-hand side is the name of a metric rather than a literal. */
+/** Returns true if a condition's right-hand side is the name of a metric rather than a literal. */
 export const isNamed = (value: unknown): value is string =>
   typeof value === 'string' && !OUTCOMES.includes(value);
 

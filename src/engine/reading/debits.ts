@@ -1,4 +1,7 @@
-/** Finds which payments a balance reflects, by following its chain of versions back to the initial one. */
+/**
+ * Finds out which payments a balance reflects, by following its chain of versions back to the
+ * initial version.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { INITIAL, amountOf } from '../model.ts';
 import type { Value } from '../model.ts';
@@ -7,18 +10,21 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/** Step limit for the search that finds which payments were debited. Each payment with an unknown outcome forks it. */
-const MOST_STEPS = 20_000;
+/**
+ * The maximum number of steps in the search for the debited payments. The search branches at each
+ * payment whose outcome is unknown.
+ */
+const MAX_SEARCH_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>
   op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-const changeBy = (one: OperationRecord): number =>
-  one.op.f === 'update' && one.op.change.kind === 'add' ? amountOf(one.op.change) : -paidBy(one);
+const changeBy = (record: OperationRecord): number =>
+  record.op.f === 'update' && record.op.change.kind === 'add' ? amountOf(record.op.change) : -paidBy(record);
 
 /**
- * The rupees debited from a wallet by `client`, or null if the history leaves that unclear. `first` is the wallet's
- * initial balance and `newest` its latest version.
+ * Returns the rupees that `client` had debited from a wallet, or null if the history is ambiguous.
+ * `first` is the wallet's initial balance, and `newest` is its latest version.
  */
 function takenFrom(
   client: number,
@@ -31,27 +37,30 @@ function takenFrom(
   const found = new Set<number>();
   const open = [{ id: newest.id, balance: newest.data ?? 0, taken: 0, guessed: [] as number[] }];
   for (let steps = 0; open.length > 0; steps++) {
-    if (steps > MOST_STEPS) return null;
+    if (steps > MAX_SEARCH_STEPS) return null;
     const { id, balance, taken, guessed } = open.pop()!;
-    const one = byId.get(id);
+    const writer = byId.get(id);
     if (id === INITIAL && balance === first) found.add(taken);
-    if (!one || (one.data !== undefined && one.data !== balance)) continue;
+    if (!writer || (writer.data !== undefined && writer.data !== balance)) continue;
     const back = {
-      balance: balance - changeBy(one),
-      taken: taken + (one.client === client ? paidBy(one) : 0),
+      balance: balance - changeBy(writer),
+      taken: taken + (writer.client === client ? paidBy(writer) : 0),
     };
-    if (one.seen) open.push({ ...back, id: one.seen.id, guessed });
+    if (writer.seen) open.push({ ...back, id: writer.seen.id, guessed });
     else {
       const used = [...guessed, id];
-      const parents = [INITIAL, ...possible.map((each) => each.id)];
-      for (const parent of parents.filter((each) => !used.includes(each)))
+      const parents = [INITIAL, ...possible.map((candidate) => candidate.id)];
+      for (const parent of parents.filter((candidate) => !used.includes(candidate)))
         open.push({ ...back, id: parent, guessed: used });
     }
   }
   return found.size === 1 ? [...found][0]! : null;
 }
 
-/** How many rupees this client's payments took from the key, judged by the newest live copy of the balance. */
+/**
+ * Returns how many rupees this client's payments took from the key, judged by the newest version on
+ * any running replica.
+ */
 export function debited(
   run: Simulation,
   { service, key, client }: ScenarioFocus & { client: string },

@@ -1,14 +1,20 @@
-/** What can be told of metrics without a simulation, and so without the simulator's code. */
+/**
+ * The predefined metrics ("readings"), and helpers that inspect a metric's definition. Nothing here
+ * needs a simulation, so importing this file does not load the simulator.
+ */
 import type { Measurement, Operand, OtherRun, Readings } from './types.ts';
 
-/** Named metrics available in every scenario. */
+/** The named metrics that are available in every scenario. */
 export const COMMON_READINGS: Readings = {
   availability: { measure: 'availability', unit: 'share' },
   p50: { measure: 'latency', percentile: 50, unit: 'ms' },
   p99: { measure: 'latency', percentile: 99, unit: 'ms' },
 };
 
-/** Also available in every scenario. Most of these need the checkers, which slow a run down. */
+/**
+ * The failover metrics, which are also available in every scenario. Most of them need the checkers,
+ * which slow a run down.
+ */
 export const FAILOVER_READINGS: Readings = {
   longestOutage: { measure: 'longestOutage', unit: 'ms' },
   lostWrites: { measure: 'lostWrites', unit: 'count' },
@@ -21,6 +27,7 @@ export const measurementsIn = (reading: Operand): readonly Measurement[] => {
   return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
 };
 
+/** Returns true if a measurement is taken on a rerun with another mode or strategy. */
 export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
   strategy !== undefined || mode !== undefined;
 

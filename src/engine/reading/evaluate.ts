@@ -10,11 +10,14 @@ import type { Measurement, Operand, OtherRun, Reading, Readings, ReadingResult }
 import { isOfOtherRun, measurementsIn } from './definitions.ts';
 import { otherRun } from './other-run.ts';
 
-/** True if any of these metrics needs the simulation's observers, which the `measured` option turns on. */
+/**
+ * Returns true if any of these metrics needs the simulation's observers, which the `measured`
+ * option turns on.
+ */
 export const isObserved = (readings: readonly Reading[]): boolean =>
   readings
     .flatMap(measurementsIn)
-    .some((one) => !isOfOtherRun(one) && OBSERVED.includes(one.measure));
+    .some((measurement) => !isOfOtherRun(measurement) && OBSERVED.includes(measurement.measure));
 
 /** Creates a simulation with only the observers that these metrics need. `end` overrides its duration. */
 export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
@@ -22,7 +25,10 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/** Reruns `simulation` up to its current time, in the mode or strategy that `measurement` names. */
+/**
+ * A function that reruns `simulation` up to its current time, in the mode or strategy that
+ * `measurement` names.
+ */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -44,7 +50,8 @@ export function evaluate(
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
     const run = isOfOtherRun(reading) ? under(reading, simulation) : simulation;
-    // A count of 0 would say that no payment is in that stage.
+    // Return no value if the payments' stages cannot be read. A count of 0 would wrongly claim that
+    // no payment is in that stage.
     if ('stage' in reading && isStageUnknown(run, reading)) return { value: null, operations: [] };
     return MEASURES[reading.measure](run, reading as never, simulation);
   }
@@ -73,8 +80,9 @@ export function evaluate(
 }
 
 /**
- * Returns a function that reruns the simulation with the settings that a metric asks for. Reruns are cached, so metrics
- * that ask for the same settings share one. It serves one run, at ascending times.
+ * Returns a function that reruns the simulation with the settings that a metric asks for. Reruns
+ * are cached, so metrics that ask for the same settings share a rerun. Use the function for a
+ * single run, and call it at non-decreasing times.
  */
 export function sharedRuns(readings: readonly Reading[]): OtherRuns {
   const runs = new Map<string, Simulation>();
@@ -83,7 +91,7 @@ export function sharedRuns(readings: readonly Reading[]): OtherRuns {
   return (measurement, simulation) => {
     const key = keyOf(measurement);
     if (!runs.has(key)) {
-      const sharing = measurements.filter((one) => keyOf(one) === key);
+      const sharing = measurements.filter((candidate) => keyOf(candidate) === key);
       const neediest = sharing.find(({ measure }) => OBSERVED.includes(measure)) ?? measurement;
       runs.set(key, fromTheStart(neediest, simulation));
     }

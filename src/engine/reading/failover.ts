@@ -17,14 +17,15 @@ export const FAILOVER_MEASURES = {
   },
 
   longestOutage(run: Simulation, filter: Filter): ReadingResult {
-    // A request that is still being retried past its deadline has failed so far.
-    const requests = selectOperations(run, filter).map((one) =>
-      one.outcome === null && run.now > one.deadline
-        ? { ...one, outcome: 'unknown' as const, finishedAt: run.now }
-        : one,
+    // Count a request that is still being retried after its deadline as failed.
+    const requests = selectOperations(run, filter).map((record) =>
+      record.outcome === null && run.now > record.deadline
+        ? { ...record, outcome: 'unknown' as const, finishedAt: run.now }
+        : record,
     );
     const { duration, unanswered } = longestOutageOf(requests);
-    // Until a request sent since the fault has been answered, an outage may have begun without showing yet.
+    // Report no value until a request that was sent since the fault has been answered, because an
+    // outage may have begun without being visible yet.
     const faultAt = Math.min(timeOf('partition', run), timeOf('crash', run));
     const isUntested =
       duration === 0 &&
@@ -49,7 +50,7 @@ export const FAILOVER_MEASURES = {
     const running = runningReplicas(run, service);
     const all = running.map(({ replica }) => replica);
     const lags = running.flatMap(
-      (one) => (matches(host, one.host) && lagOf(one.replica, all, run)) || [],
+      (entry) => (matches(host, entry.host) && lagOf(entry.replica, all, run)) || [],
     );
     const value = lags.length === 0 ? null : Math.max(...lags.map(({ time }) => time)) / 1000;
     return { value, operations: [] };

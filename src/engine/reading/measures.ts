@@ -1,3 +1,10 @@
+/**
+ * Implements every measure, which is a function that takes one number from a simulation, together
+ * with the operations behind that number. The measures and their parameters are described in
+ * docs/system-fields.md. Times are reported in milliseconds, and a value of null means that there
+ * is nothing to measure.
+ */
+
 import { sum } from 'd3-array';
 import { KINDS } from '../datatypes/index.ts';
 import { asOf } from '../history/as-of.ts';
@@ -38,7 +45,7 @@ const result = (value: number | null, operations: Operations = []): ReadingResul
 });
 const counted = (operations: Operations): ReadingResult => result(operations.length, operations);
 
-function longest(all: Operations, timeOfOne: (one: OperationRecord) => Micros): ReadingResult {
+function longest(all: Operations, timeOfOne: (record: OperationRecord) => Micros): ReadingResult {
   if (all.length === 0) return result(null);
   const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
   return result(timeOfOne(worst) / 1000, [worst]);
@@ -59,8 +66,12 @@ function stale(run: Simulation, filter: Filter) {
   return { reads, by: ({ id }: OperationRecord): Micros => measurer.staleness(id)!.t };
 }
 
-/** No checker applies to data that merges, and what was not checked is not 0. */
-const checked =
+/**
+ * Wraps a measure so that it returns null if all the selected requests are to keys that no
+ * consistency checker covers, such as CRDTs. A count of 0 would wrongly suggest that they were
+ * checked.
+ */
+const ifChecked =
   (measure: (run: Simulation, filter: Filter) => ReadingResult) =>
   (run: Simulation, filter: Filter) => {
     const all = selectOperations(run, filter);
@@ -88,7 +99,7 @@ function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): O
 
 function withResult(run: Simulation, all: Operations, wanted: RequestResult): Operations {
   const { resultOf } = resultsOf(run);
-  return all.filter((one) => resultOf(one) === wanted);
+  return all.filter((record) => resultOf(record) === wanted);
 }
 
 const contents = (run: Simulation, filter: ReplicaFilter) =>
@@ -100,8 +111,8 @@ const contents = (run: Simulation, filter: ReplicaFilter) =>
   );
 
 /**
- * Returns the value that each selected key would converge to. Null if no key is selected, or if any key has no running
- * replica.
+ * Returns the value that each selected key would converge to. Returns null if no key is selected,
+ * or if any key has no running replica.
  */
 export function storedAt(run: Simulation, filter: ReplicaFilter) {
   const keys = keysOf(run, filter);
@@ -119,6 +130,10 @@ export function storedAt(run: Simulation, filter: ReplicaFilter) {
   });
 }
 
+/**
+ * Maps each kind of discrepancy that a metric can filter on to the kind of conflict that
+ * reconciliation reports.
+ */
 export const CONFLICTS = {
   overdraft: 'below-zero',
   lost: 'forgotten',
@@ -182,14 +197,14 @@ export const MEASURES: {
   ...FAILOVER_MEASURES,
   requests: (run, filter) => counted(finished(run, filter)),
   ok: (run, filter) => counted(finished(run, filter).filter(({ outcome }) => outcome === 'ok')),
-  unanswered: (run, filter) => counted(finished(run, filter).filter((one) => !isServed(one))),
+  unanswered: (run, filter) => counted(finished(run, filter).filter((record) => !isServed(record))),
   availability(run, filter) {
     const all = finished(run, filter);
     const yes = all.filter(isServed);
     return result(all.length === 0 ? null : yes.length / all.length, yes);
   },
   amount(run, filter) {
-    const payments = finished(run, filter).filter((one) => paymentAmountOf(one) !== 0);
+    const payments = finished(run, filter).filter((record) => paymentAmountOf(record) !== 0);
     return result(sum(payments.map(paymentAmountOf)), payments);
   },
   keys(run, filter) {
@@ -203,18 +218,18 @@ export const MEASURES: {
       filter.percentile / 100,
     );
     return longest(
-      ok.filter((one) => latencyOf(one) === time),
+      ok.filter((record) => latencyOf(record) === time),
       latencyOf,
     );
   },
   age: (run, filter) =>
     longest(
-      finished(run, filter).filter((one) => asOf(one) !== undefined),
+      finished(run, filter).filter((record) => asOf(record) !== undefined),
       ageOf,
     ),
 
-  staleReads: checked((run, filter) => counted(stale(run, filter).reads)),
-  staleness: checked((run, filter) => {
+  staleReads: ifChecked((run, filter) => counted(stale(run, filter).reads)),
+  staleness: ifChecked((run, filter) => {
     const { reads, by } = stale(run, filter);
     return reads.length === 0 ? result(0) : longest(reads, by);
   }),
@@ -229,7 +244,7 @@ export const MEASURES: {
     };
     return counted(selectOperations(run, filter).filter(isOlder));
   },
-  violations: checked((run, filter) => {
+  violations: ifChecked((run, filter) => {
     const selected = new Set(selectOperations(run, filter).map(({ id }) => id));
     const all = run.measures().violations.map(({ blame }) => blame);
     const operations = all.filter((id) => selected.has(id));
@@ -324,11 +339,11 @@ export const MEASURES: {
   completionTime(run, filter) {
     const { flows } = run;
     const { isOpen } = flowStateOf(run);
-    const endOf = (one: OperationRecord): Micros => {
-      if (!flows) return isServed(one) ? one.finishedAt : 0;
-      return Math.max(0, ...flows.way(one.id).map(({ answer }) => answer?.at ?? 0));
+    const endOf = (record: OperationRecord): Micros => {
+      if (!flows) return isServed(record) ? record.finishedAt : 0;
+      return Math.max(0, ...flows.way(record.id).map(({ answer }) => answer?.at ?? 0));
     };
-    const ended = selectOperations(run, filter).filter((one) => !isOpen(one) && endOf(one) > 0);
+    const ended = selectOperations(run, filter).filter((record) => !isOpen(record) && endOf(record) > 0);
     const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
     if (!last) return result(null);
     return result(msSince(run, filter.since ?? last.invokedAt, endOf(last)), [last]);

@@ -14,7 +14,7 @@ interface MinorityPeriod {
 function spansOf({ played: run, scenario, now }: Simulation): readonly MinorityPeriod[] {
   const cut = new Set<string>();
   return playedInterventions(scenario, run)
-    .filter((one) => one.kind === 'cut' || one.kind === 'heal')
+    .filter((intervention) => intervention.kind === 'cut' || intervention.kind === 'heal')
     .filter(({ at }) => at <= now)
     .toSorted((a, b) => a.at - b.at)
     .map(({ kind, at, fibres }) => {
@@ -37,7 +37,10 @@ export function minorityIn(simulation: Simulation): (operation: OperationRecord)
   };
 }
 
-/** Total time so far during which at least one host was on the minority side of a partition. */
+/**
+ * Returns the total time so far during which at least one host was on the minority side of a
+ * partition.
+ */
 export const partitionTime = (simulation: Simulation): Micros =>
   spansOf(simulation).reduce(
     (sum, { from, hosts }, i, spans) =>

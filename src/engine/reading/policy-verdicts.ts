@@ -1,4 +1,7 @@
-/** Judges an adaptive policy's decisions against the same run without the policy. See docs/system-fields.md. */
+/**
+ * Judges an adaptive policy's decisions by comparing the run with the same run without the policy.
+ * See docs/system-fields.md.
+ */
 import { isServed } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -8,7 +11,8 @@ import { matches } from './select.ts';
 import type { MeasureParameters, PolicyFilter } from './types.ts';
 
 /**
- * A policy rule counts as needless if the run without the policy has no failed request this soon after the rule fired.
+ * A policy rule counts as needless if, in the run without the policy, no request fails within this
+ * time after the rule fired.
  */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
@@ -18,7 +22,10 @@ const BLIND_AFTER = 5 * SECOND;
 /** Three policy changes within this time count as an oscillation. */
 const OSCILLATING_WITHIN = 10 * SECOND;
 
-/** The policy changes of each selected replica, with its service and its index in that service. */
+/**
+ * Returns the policy changes of each selected replica, with the replica's service and its index in
+ * that service.
+ */
 export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   const { services, hosts } = run.scenario;
   return run.replicas.flatMap(({ slot, host, service: index, id: replica }) => {
@@ -39,11 +46,14 @@ export const countOscillations = (changes: readonly PolicyChange[]): number =>
     ({ time }, index, all) => time - (all[index - 2]?.time ?? -Infinity) < OSCILLATING_WITHIN,
   ).length;
 
-/** The sorted start times of a replica's failed requests, except those made while it was down. */
+/**
+ * Returns the sorted start times of a replica's failed requests, except those made while the
+ * replica was down.
+ */
 const failuresAt = (run: Simulation, service: string, replica: number): Micros[] =>
   run.history
-    .filter((one) => one.replica === replica && one.service === service)
-    .filter((one) => one.outcome !== null && !isServed(one) && one.why !== 'replica-down')
+    .filter((request) => request.replica === replica && request.service === service)
+    .filter((request) => request.outcome !== null && !isServed(request) && request.why !== 'replica-down')
     .map(({ invokedAt }) => invokedAt);
 
 function outagesOf(failures: readonly Micros[]): { from: Micros; to: Micros }[] {

@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric: the maximum of `size(read, since)` over all reads. To find `since`, take the value that the client
- * last read from the key: `since` is the read that first returned that value.
+ * Builds a metric that is the maximum of `size(read, since)` over all reads. `since` is the read in
+ * which the same client first saw the value that it was holding just before `read`.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>
@@ -33,7 +33,10 @@ const largest =
   };
 
 export const READ_VALUE_MEASURES = {
-  /** A percentile of the age of the values read, in ms. Assumes that each write stores its own time as the value. */
+  /**
+   * Returns a percentile of the age of the values read, in milliseconds. Assumes that each write
+   * stores its own time as the value.
+   */
   valueAge(run: Simulation, filter: MeasureParameters['valueAge']): ReadingResult {
     const reads = readsOf(run, filter);
     const ages = reads.map((read) => read.finishedAt / 1000 - valueOf(read));

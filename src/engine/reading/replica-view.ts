@@ -11,15 +11,15 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
 }
 
 /**
- * The value that the map shows for a host. Null if the host is down, or if the key is a notice board (`board`) and the
- * host would refuse to read it.
+ * Returns the value that the map shows for a host. Returns null if the host is down, or if the key
+ * is a notice board (`board`) and the host would refuse to read it.
  */
 export function displayedAt(
   run: Simulation,
   { service, key }: ScenarioFocus,
   host: string,
 ): Value | null {
-  const slot = runningReplicas(run, service).find((one) => one.host === host)?.replica.slot;
+  const slot = runningReplicas(run, service).find((running) => running.host === host)?.replica.slot;
   if (slot === undefined) return null;
   const isBoard = run.scenario.services[service]!.keys?.[key]?.kind === 'board';
   const isDark = isBoard && !run.readStatuses(service, key)[slot];

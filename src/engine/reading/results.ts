@@ -1,4 +1,7 @@
-/** What has become of each request, and how many have met each fate. Tables and views count nothing by themselves. */
+/**
+ * Classifies each request by its result, and counts the requests with each result. Tables and views
+ * all take their counts from here, so that they agree.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { NamedReading, Operand, Reading, Readings } from './types.ts';
@@ -8,9 +11,12 @@ const NO_RESULTS = {
   ok: 0,
   declined: 0,
   stale: 0,
-  /** Confirmed, and held by a live replica, but reconciling the replicas now would erase it. */
+  /**
+   * The write was confirmed, and a live replica holds it, but reconciling the replicas now would
+   * erase it.
+   */
   atRisk: 0,
-  /** Confirmed, and held by no live replica. */
+  /** The write was confirmed, but no live replica holds it. */
   lost: 0,
   refused: 0,
   timedOut: 0,
@@ -25,15 +31,21 @@ const OF_OUTCOME = {
   unknown: 'timedOut',
 } as const;
 
-/** A picture asks many times about one moment, and finding the lost writes can take a pass over the history. */
-const known = new WeakMap<Simulation, { moment: string; results: ReturnType<typeof resultsNow> }>();
+/**
+ * A cache of each simulation's results at its current time. A view asks for them many times, and
+ * finding the lost writes can take a pass over the history.
+ */
+const cachedResults = new WeakMap<Simulation, { moment: string; results: ReturnType<typeof resultsNow> }>();
 
-/** Valid until the simulation advances. */
+/**
+ * Returns functions that classify and count requests by result. They are valid until the simulation
+ * advances.
+ */
 export function resultsOf(simulation: Simulation) {
   const moment = `${simulation.now} ${simulation.events}`;
-  if (known.get(simulation)?.moment !== moment)
-    known.set(simulation, { moment, results: resultsNow(simulation) });
-  return known.get(simulation)!.results;
+  if (cachedResults.get(simulation)?.moment !== moment)
+    cachedResults.set(simulation, { moment, results: resultsNow(simulation) });
+  return cachedResults.get(simulation)!.results;
 }
 
 function resultsNow({ requests: { lostWrites, measurer } }: Simulation) {
@@ -55,10 +67,13 @@ function resultsNow({ requests: { lostWrites, measurer } }: Simulation) {
 
 type Counted = Exclude<RequestResult, 'ok' | 'declined'>;
 
-/** The results that a reading counts, or none if it measures anything else. */
+/**
+ * Returns the request results that a metric counts. The list is empty if the metric measures
+ * anything else.
+ */
 export function resultsCountedBy(reading: Reading): readonly Counted[] {
   if ('op' in reading) {
-    const parts = reading.of.map((one) => (typeof one === 'number' ? [] : resultsCountedBy(one)));
+    const parts = reading.of.map((operand) => (typeof operand === 'number' ? [] : resultsCountedBy(operand)));
     return reading.op === 'plus' && parts.every(({ length }) => length > 0)
       ? [...new Set(parts.flat())]
       : [];
@@ -68,7 +83,8 @@ export function resultsCountedBy(reading: Reading): readonly Counted[] {
     const isUnanswered = outcome === 'failed' || outcome === 'unknown';
     return isUnanswered && !stage && !reason ? [OF_OUTCOME[outcome]] : [];
   }
-  // Only a rollback is known as the cause while the write is still held.
+  // A cause other than `rollback` is known only once no replica holds the write, so such a write is
+  // never merely at risk.
   if (reading.measure === 'lostWrites' && (reading.cause ?? 'rollback') !== 'rollback')
     return ['lost'];
   return OF_MEASURE[reading.measure] ?? [];
@@ -85,14 +101,17 @@ const OF_MEASURE: Partial<Record<string, readonly Counted[]>> = {
 
 function partOf(reading: Operand, result: Counted): Operand {
   if (typeof reading === 'number' || !resultsCountedBy(reading).includes(result)) return 0;
-  if ('op' in reading) return { op: 'plus', of: reading.of.map((one) => partOf(one, result)) };
+  if ('op' in reading) return { op: 'plus', of: reading.of.map((operand) => partOf(operand, result)) };
   if (reading.measure === 'lostWrites')
     return { ...reading, measure: result === 'lost' ? 'erased' : 'atRisk' };
   if (reading.measure !== 'unanswered') return reading;
   return { ...reading, outcome: result === 'refused' ? 'failed' : 'unknown' };
 }
 
-/** Adds the parts of each reading that counts several results, as `NAME:refused`, `NAME:atRisk` and so on. */
+/**
+ * Returns the metrics with extra entries for each metric that counts several results. Each extra
+ * entry counts one result, and is named like `NAME:refused` or `NAME:atRisk`.
+ */
 export const withResultParts = (readings: Readings): Readings =>
   Object.fromEntries(
     Object.entries(readings).flatMap(([name, reading]) => {

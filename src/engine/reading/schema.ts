@@ -21,7 +21,7 @@ import { matches } from './select.ts';
 import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES, POLICY_VERDICTS } from './types.ts';
 import type { Measure, OtherRun, MeasureParameters, Reading, Readings } from './types.ts';
 
-/** The most measurements that one metric may combine, e.g. in a sum. */
+/** The maximum number of measurements that one metric may combine, for example in a sum. */
 export const MEASURES_MAX = 32;
 
 const REASONS: readonly Why[] = [
@@ -90,8 +90,11 @@ const policyHosts = { service: names, host: names };
 const discrepancy = { ...keys, kind, above: optional(amount) };
 const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash', 'rollback'] as const;
 
-/** Each measure's parameter schema. Typed so that omitting a measure or a field does not compile. */
-const TAKES: { readonly [M in Measure]: Entries<MeasureParameters[M]> } = {
+/**
+ * The schema of each measure's parameters. Its type ensures that omitting a measure or a field does
+ * not compile.
+ */
+const PARAMETER_SCHEMAS: { readonly [M in Measure]: Entries<MeasureParameters[M]> } = {
   ...(Object.fromEntries(OPERATION_MEASURES.map((measure) => [measure, filter])) as Record<
     (typeof OPERATION_MEASURES)[number],
     typeof filter
@@ -139,7 +142,7 @@ function readingWith(more: v.ObjectEntries) {
   const otherRun: Entries<OtherRun> = { strategy: optional(word), mode: optional(mode) };
   const measurement = v.variant(
     'measure',
-    Object.entries(TAKES).map(([measure, entries]) =>
+    Object.entries(PARAMETER_SCHEMAS).map(([measure, entries]) =>
       v.strictObject({ measure: v.literal(measure), ...otherRun, ...entries, ...more }),
     ) as v.VariantOptions<'measure'>,
   );
@@ -169,7 +172,10 @@ export const namedReading = readingWith({
   price: optional(number(0, LIMITS.money)),
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
-/** The valid ids in these scenarios for each of a metric's filter fields, such as `service` or `key`. */
+/**
+ * Returns the ids in these scenarios that are valid for each of a metric's filter fields, such as
+ * `service` or `key`.
+ */
 export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, readonly string[]> {
   const all = (of: (scenario: Scenario) => string[]) => [...new Set(scenarios.flatMap(of))];
   const service = all(({ services }) => Object.keys(services));

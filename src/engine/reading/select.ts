@@ -11,7 +11,10 @@ import { playedInterventions } from '../scenario/layout/absent.ts';
 const fits = (name: string, id: string): boolean =>
   name.endsWith('*') ? id.startsWith(name.slice(0, -1)) : id === name;
 
-/** True if `id` matches one of `names`. If `names` is undefined, every id matches. */
+/**
+ * Returns true if `id` matches one of `names`, where a trailing `*` matches any suffix. If `names`
+ * is undefined, every id matches.
+ */
 export const matches = (names: Names | undefined, id: string | undefined): boolean =>
   names === undefined ||
   (id !== undefined &&
@@ -19,6 +22,10 @@ export const matches = (names: Names | undefined, id: string | undefined): boole
 
 const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], crash: ['crash'] };
 
+/**
+ * Converts a time that may be symbolic, such as `partition`, to microseconds. Returns Infinity if
+ * the run has no such event.
+ */
 export function timeOf(moment: Moment, { scenario, played: run, now }: Simulation): Micros {
   if (typeof moment === 'number') return moment;
   const timesOf = (of: typeof moment) =>
@@ -27,25 +34,26 @@ export function timeOf(moment: Moment, { scenario, played: run, now }: Simulatio
       .map(({ at }) => at);
   if (moment !== 'heal') return min(timesOf(moment)) ?? Infinity;
   const last = max(timesOf(moment)) ?? Infinity;
-  // After a new cut, the last repair is still to come.
+  // If a new cut followed the last repair, the final repair has not happened yet.
   return timesOf('partition').some((at) => at > last && at <= now) ? Infinity : last;
 }
 
 /** Builds a predicate that tests a multi-step payment's stage and calls against `filter`. */
-function flowTest(simulation: Simulation, filter: Filter): (one: OperationRecord) => boolean {
+function flowTest(simulation: Simulation, filter: Filter): (record: OperationRecord) => boolean {
   const { stage, applied = [], notApplied = [], duplicated } = filter;
   if (!(stage ?? filter.applied ?? filter.notApplied ?? duplicated)) return () => true;
   const { stageOf, effectOf } = flowStateOf(simulation);
-  return (one) =>
-    matches(stage, stageOf(one) ?? undefined) &&
-    applied.every((call) => effectOf(one, call)?.effect === 'done') &&
-    notApplied.every((call) => matches(WITHOUT_EFFECT, effectOf(one, call)?.effect)) &&
-    (duplicated?.some((call) => effectOf(one, call)?.repeats) ?? true);
+  return (record) =>
+    matches(stage, stageOf(record) ?? undefined) &&
+    applied.every((call) => effectOf(record, call)?.effect === 'done') &&
+    notApplied.every((call) => matches(WITHOUT_EFFECT, effectOf(record, call)?.effect)) &&
+    (duplicated?.some((call) => effectOf(record, call)?.repeats) ?? true);
 }
 
 /**
- * True if `filter` selects payments by their stage while every replica of a coordinating service is down. Only those
- * replicas store the stage, so it cannot be read until one restarts.
+ * Returns true if `filter` selects payments by their stage while every replica of a coordinating
+ * service is down. Only those replicas store the stage, so it cannot be read until a replica
+ * restarts.
  */
 export function isStageUnknown({ scenario, replicas }: Simulation, filter: Filter): boolean {
   if (filter.stage === undefined) return false;
@@ -59,7 +67,10 @@ export function isStageUnknown({ scenario, replicas }: Simulation, filter: Filte
 
 const WITHOUT_EFFECT = ['none', 'refused', 'undone'];
 
-/** The operations that match `filter`, in invocation order, including open ones. */
+/**
+ * Returns the operations that match `filter` in invocation order, including those that have not
+ * finished.
+ */
 export function selectOperations(simulation: Simulation, filter: Filter): OperationRecord[] {
   const { scenario, flows } = simulation;
   const { operation, outcome, reason, within, above, calls, offline, minority } = filter;
@@ -73,32 +84,32 @@ export function selectOperations(simulation: Simulation, filter: Filter): Operat
     flows?.way(id).some(({ act, answer }) => act === call && answer?.yes) ?? false;
   const isCutOff = minority === undefined ? null : minorityIn(simulation);
   return simulation.history.filter(
-    (one) =>
-      one.invokedAt >= from &&
-      one.invokedAt < to &&
-      matches(filter.service, one.service) &&
-      matches(filter.key, one.op.key) &&
-      matches(filter.host, scenario.services[one.service]!.hosts[one.replica]) &&
-      matches(filter.site, scenario.sites[one.place]!.id) &&
-      matches(filter.client, scenario.clients[one.client]!.id) &&
-      matches(filter.payee, payeeOf(one)) &&
-      (!operation || (one.op.f === 'read') === (operation === 'read')) &&
-      (!filter.change || (one.op.f === 'update' && one.op.change.kind === filter.change)) &&
-      (filter.manual === undefined || one.byHand === filter.manual) &&
+    (record) =>
+      record.invokedAt >= from &&
+      record.invokedAt < to &&
+      matches(filter.service, record.service) &&
+      matches(filter.key, record.op.key) &&
+      matches(filter.host, scenario.services[record.service]!.hosts[record.replica]) &&
+      matches(filter.site, scenario.sites[record.place]!.id) &&
+      matches(filter.client, scenario.clients[record.client]!.id) &&
+      matches(filter.payee, payeeOf(record)) &&
+      (!operation || (record.op.f === 'read') === (operation === 'read')) &&
+      (!filter.change || (record.op.f === 'update' && record.op.change.kind === filter.change)) &&
+      (filter.manual === undefined || record.byHand === filter.manual) &&
       (filter.retried === undefined ||
-        (simulation.firstTry(one.id) !== undefined) === filter.retried) &&
-      (!outcome || one.outcome === outcome) &&
-      (!reason || one.why === reason) &&
-      (within === undefined || (one.outcome !== null && latencyOf(one) <= within)) &&
-      (above === undefined || paymentAmountOf(one) > above) &&
-      (!calls || calls.every((call) => succeeded(one, call))) &&
-      (offline === undefined || wasOffline(one) === offline) &&
-      fitsFlow(one) &&
-      (!isCutOff || isCutOff(one) === minority),
+        (simulation.firstTry(record.id) !== undefined) === filter.retried) &&
+      (!outcome || record.outcome === outcome) &&
+      (!reason || record.why === reason) &&
+      (within === undefined || (record.outcome !== null && latencyOf(record) <= within)) &&
+      (above === undefined || paymentAmountOf(record) > above) &&
+      (!calls || calls.every((call) => succeeded(record, call))) &&
+      (offline === undefined || wasOffline(record) === offline) &&
+      fitsFlow(record) &&
+      (!isCutOff || isCutOff(record) === minority),
   );
 }
 
-export const latencyOf = (one: OperationRecord): Micros => one.finishedAt - one.invokedAt;
+export const latencyOf = (record: OperationRecord): Micros => record.finishedAt - record.invokedAt;
 
 /** Lists the keys that match `filter`, each with the matching replicas that are up and responsible for it. */
 export function keysOf({ scenario, replicas }: Simulation, filter: ReplicaFilter) {

@@ -3,10 +3,13 @@ import type { LostWrite } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
 import type { ScenarioFocus, Mode } from '../scenario/types.ts';
 
-/** One id, or a list of alternatives. A trailing `*` matches all ids with that prefix. */
+/** One id, or a list of alternative ids. A trailing `*` matches all ids with that prefix. */
 export type Names = string | readonly string[];
 
-/** A time in µs, or the time of the run's first cut (`partition`), last heal or first crash. */
+/**
+ * A time in microseconds, or a symbolic time: the run's first cut (`partition`), its last repair
+ * (`heal`) or its first crash (`crash`).
+ */
 export type Moment = Micros | 'partition' | 'heal' | 'crash';
 
 export interface KeyFilter {
@@ -148,7 +151,10 @@ export interface MeasureParameters extends Record<(typeof OPERATION_MEASURES)[nu
 
 export type Measure = keyof MeasureParameters;
 
-/** Measures a metric on a rerun with another mode or strategy, but the same seed and interventions. */
+/**
+ * Options for measuring a metric on a rerun with another mode or strategy, but the same seed and
+ * interventions.
+ */
 export interface OtherRun {
   readonly strategy?: string;
   readonly mode?: Mode;
@@ -164,8 +170,8 @@ export type Reading =
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
       /**
-       * For a `times` operation whose last operand is a price: the name of the metric that defines that price. If the
-       * user edits the price there, the operand changes too.
+       * The name of the metric that defines the price, for a `times` operation whose last operand
+       * is a price. If the user edits that metric's price, the operand changes too.
        */
       readonly priceOf?: string;
     }
@@ -185,7 +191,10 @@ export type NamedReading = Reading & {
 export type Readings = Readonly<Record<string, NamedReading>>;
 
 export interface ReadingResult {
-  /** Null if there is nothing to measure, such as the latency of zero operations. */
+  /**
+   * The measured value, or null if there is nothing to measure, such as the latency of zero
+   * operations.
+   */
   readonly value: number | null;
   /**
    * The operations behind the metric's value: all those that it counted, or the single operation that determined it.

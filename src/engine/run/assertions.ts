@@ -1,6 +1,7 @@
 /**
- * The switch for the assertions of the kernel, Raft, Dynamo and the count of lost writes. They are off unless a test or
- * the `swarm` command turns them on. They keep nothing between steps, so clones need nothing of them.
+ * Switches the internal assertions of the kernel, Raft, Dynamo and the lost-write counter on and
+ * off. They are off unless a test or the `swarm` command turns them on. They keep no state between
+ * steps, so cloning a simulation does not affect them.
  */
 import { createKernelAssertions, kernelAssertions } from '../kernel/assertions.ts';
 import type { KernelAssertions } from '../kernel/assertions.ts';
@@ -15,7 +16,10 @@ import type { ModePreset } from '../protocol/record.ts';
 import { protocolSettingsOf } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
 
-/** Where an invariant broke. A protocol that is stepped without a kernel knows only its replica. */
+/**
+ * Describes where an invariant was violated. For a protocol that is stepped without a kernel, only
+ * the replica is known.
+ */
 interface Place {
   readonly seed?: number;
   readonly time?: Micros;
@@ -26,7 +30,7 @@ interface Place {
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
   readonly invariant: string;
-  /** The place, and the values that break the invariant. */
+  /** Where the invariant was violated, together with the values that violate it. */
   readonly facts: Place;
 
   constructor(invariant: string, facts: Place) {
@@ -54,7 +58,10 @@ const fail: FailAssertion = (invariant, values) => {
 
 const PRESETS = Object.entries<ModePreset>(MODE_PRESETS);
 
-/** True if a service runs a user's protocol, or has an injected bug in any mode that it is in or could switch to. */
+/**
+ * Returns true if a service runs a user-written protocol, or has an injected bug in any mode that
+ * it is in or could switch to.
+ */
 const isMeantToGoWrong = ({ services }: Scenario): boolean =>
   Object.values(services).some((service) =>
     PRESETS.some(

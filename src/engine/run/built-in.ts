@@ -1,4 +1,7 @@
-/** What a run or a file can refer to by name: the playground's scenarios, and the systems that were registered. */
+/**
+ * The registry of everything that a run or a file can refer to by name: the playground's scenarios,
+ * and the registered systems.
+ */
 import { startingScenario } from '../systems/system.ts';
 import type { SystemRecord } from '../systems/system.ts';
 import type { Scenario } from '../scenario/types.ts';
@@ -11,23 +14,35 @@ import { mumbai } from '../scenario/library/mumbai.ts';
 const FIRST_SCENARIOS = [mumbai, mumbaiIslandCut, india, indiaDcCut];
 const PLAYGROUND = [...FIRST_SCENARIOS, indiaFiveCities];
 
-/** Links name a scenario by its position, so this one comes after the systems that were released before it. */
+/**
+ * The position of the five-cities scenario in the list of built-in scenarios. Share links refer to
+ * a scenario by position, so it must stay after the systems that were released before it.
+ */
 const FIVE_CITIES_POSITION = 24;
 
 let registered: { systems: readonly SystemRecord[]; scenarios: readonly Scenario[] } | undefined;
 
-/** Returns all built-in scenarios, in the order in which links number them. */
+/**
+ * Registers the built-in systems. Returns all built-in scenarios, in the order in which share links
+ * number them.
+ */
 export function registerSystems(systems: readonly SystemRecord[]): readonly Scenario[] {
   const others = [...FIRST_SCENARIOS, ...systems.map(startingScenario)];
   registered = { systems, scenarios: others.toSpliced(FIVE_CITIES_POSITION, 0, indiaFiveCities) };
   return registered.scenarios;
 }
 
-/** Call after the systems have been registered, if there are any. Returns all built-in scenarios. */
+/**
+ * Returns all built-in scenarios, and registers an empty list of systems if none has been
+ * registered. Call this only after the systems, if there are any, have been registered.
+ */
 export const completeRegistration = (): readonly Scenario[] =>
   registered?.scenarios ?? registerSystems([]);
 
-/** An empty list instead of the error would make a good link or file look as if it named an unknown system. */
+/**
+ * Returns the registry, or throws if nothing has been registered. Returning an empty list would
+ * make a valid link or file appear to name an unknown system.
+ */
 function registry() {
   if (registered) return registered;
   throw new Error('No systems are registered. Import src/entries/systems.ts first.');
@@ -40,7 +55,8 @@ export const builtInSystems = (): readonly SystemRecord[] => registry().systems;
 /** Looks up a built-in scenario. The result is shared, so clone it before modifying it. */
 export function builtIn(name: string): Scenario | undefined {
   const isNamed = (scenario: Scenario) => scenario.name === name;
-  // The opening runs before the systems have been downloaded.
+  // Search the playground's scenarios first, because the page's intro runs before the systems have
+  // been downloaded.
   return PLAYGROUND.find(isNamed) ?? builtInScenarios().find(isNamed);
 }
 

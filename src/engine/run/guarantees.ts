@@ -34,7 +34,7 @@ interface RunSoFar {
   readonly replicas?: readonly ReplicaView[];
 }
 
-/** Every consistency mode that the service has run in up to `now`. */
+/** Returns every consistency mode that the service has run in up to `now`. */
 function modesOfService({ run, scenario, now }: RunSoFar, service: string): readonly Mode[] {
   const switches = playedInterventions(scenario, run).filter(
     (intervention) =>
@@ -45,7 +45,10 @@ function modesOfService({ run, scenario, now }: RunSoFar, service: string): read
   );
 }
 
-/** True if the run still has all the settings of `strategy`, i.e. none was overridden later. */
+/**
+ * Returns true if the run still has all the settings of `strategy`, which means that none was
+ * overridden later.
+ */
 function isInForce(played: RunSoFar, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;
@@ -67,7 +70,7 @@ const isBounded = (keys: KeySettings): boolean =>
 const isIsolated = ({ kind, flow = KINDS[kind].flow }: KeySettings): boolean =>
   !flow || !undoesCredit(flow);
 
-const loses = (
+const losesProperty = (
   was: ServiceSettings,
   is: ServiceSettings,
   property: (keys: KeySettings) => boolean,
@@ -85,7 +88,10 @@ function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
 /** The invariants that depend on which replicas an operation waits for (its quorum). */
 const OF_QUORUMS: readonly InvariantName[] = ['linearizable', 'no-double-spend', 'nothing-lost'];
 
-/** True if the run adds or edits an adaptive consistency rule that sets quorums or forces a failover. */
+/**
+ * Returns true if the run adds or edits an adaptive consistency rule that sets quorums or forces a
+ * failover.
+ */
 const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
   activeRules(is.policy).some(
     (rule) =>
@@ -93,7 +99,10 @@ const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
       !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
   );
 
-/** True if the run changed the settings or mode of service `id` so that invariant `name` is no longer guaranteed. */
+/**
+ * Returns true if the run changed the settings or mode of service `id` so that invariant `name` is
+ * no longer guaranteed.
+ */
 function isUndermined(
   name: InvariantName,
   before: Scenario,
@@ -106,9 +115,9 @@ function isUndermined(
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
   // With a replicated log, writes never conflict, so the conflict resolution settings do not matter.
   const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
-  if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);
+  if (name === 'nothing-lost') return !isLogged && losesProperty(was, is, merges);
   if (name === 'not-below-zero')
-    return loses(was, is, isIsolated) || (!isLogged && loses(was, is, isBounded));
+    return losesProperty(was, is, isIsolated) || (!isLogged && losesProperty(was, is, isBounded));
   return name === 'linearizable' && modes.some((mode) => readsAlone(played.scenario, id, mode));
 }
 
@@ -119,10 +128,17 @@ const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
   'not-below-zero',
 ]);
 
-/** True if a forced failover (by the user, the scenario's timeline or a policy) has forked any Raft replica's log. */
+/**
+ * Returns true if a forced failover (by the user, the scenario's timeline or a policy) has forked
+ * any Raft replica's log.
+ */
 export const wasTakenOver = ({ replicas = [] }: Pick<RunSoFar, 'replicas'>): boolean =>
   replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
 
+/**
+ * Returns true if the run so far still guarantees the invariant. That requires a mode or strategy
+ * that the invariant lists in `guaranteedIn`, and no change of settings that undermines it.
+ */
 export function isPromised({ name, guaranteedIn }: ScenarioInvariant, played: RunSoFar): boolean {
   const { run, scenario } = played;
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;

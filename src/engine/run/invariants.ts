@@ -71,5 +71,5 @@ export function invariantsOf(
     },
     { name: 'not-below-zero', promised: !hasSaga, breaches: audit.belowZero },
   ];
-  return [...own, ...ofBanks.filter(({ name }) => !own.some((one) => one.name === name))];
+  return [...own, ...ofBanks.filter(({ name }) => !own.some((result) => result.name === name))];
 }

@@ -1,4 +1,7 @@
-/** The library's versions of functions that, inside the app, get only data that a reader has already prepared. */
+/**
+ * Wrappers of engine functions for the public library. Inside the app, these functions receive only
+ * data that has already been migrated and normalised, but the library's callers may pass raw data.
+ */
 import { migratedRun } from '../migrations/index.ts';
 import * as strict from '../scenario/schema.ts';
 import type { Parsed } from '../validation/problem.ts';
@@ -12,11 +15,15 @@ const lenient =
   <T>(parse: (data: unknown) => Parsed<T>, respelled: (data: unknown) => unknown) =>
   (data: unknown): Parsed<T> => {
     const parsed = parse(data);
-    // Respelling recurses, so it must not get data that nests too deeply.
+    // If parsing fails, normalise the spelling and try again. Skip that for data that is too large,
+    // because the normaliser is recursive and must not get deeply nested data.
     return parsed.ok || parsed.problem.kind === 'too-large' ? parsed : parse(respelled(data));
   };
 
-/** Validates a scenario as a file holds it: with or without its defaults, and with new or old names. */
+/**
+ * Validates a scenario in the form in which a file may hold it: with or without its defaults, and
+ * with current or old field names.
+ */
 export const parseScenario = lenient(strict.parseScenario, respelledScenario);
 export const parseRun = lenient(strict.parseRun, (data) => respelledRun(migratedRun(data)));
 
@@ -25,7 +32,8 @@ export const parseRun = lenient(strict.parseRun, (data) => respelledRun(migrated
  * `resolveScenario`.
  */
 export function createSimulation(run: Run, options?: SimulationOptions): Simulation {
-  // An old field would be ignored, and the run would silently differ.
+  // Throw if the run has an old field name. The field would otherwise be ignored, and the results
+  // would silently differ.
   migratedRun(run, ({ writtenPath, from, to }) => {
     throw new Error(`${writtenPath}: ${from} is now called ${to}. parseRun renames it.`);
   });

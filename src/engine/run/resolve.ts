@@ -35,13 +35,16 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
   if (!scenario.ok) return scenario;
   const timeline = scenario.value.timeline.filter(({ off }) => !off);
   const services = Object.fromEntries(
-    Object.entries(scenario.value.services).map(([id, one]) => [id, withModeSettings(one)]),
+    Object.entries(scenario.value.services).map(([id, service]) => [id, withModeSettings(service)]),
   );
   const expanded = expandPayees(expandCrowd({ ...scenario.value, services, timeline }));
   return checkRunReferences(run, expanded) ?? passed(expanded);
 }
 
-/** Captions and guarantees read a service's settings, so they must find its mode's there. A saved file leaves them out. */
+/**
+ * Merges the preset settings of the service's mode into the service's own settings, because
+ * captions and guarantees look for them there. A saved file omits the preset settings.
+ */
 function withModeSettings(service: ServiceSettings): ServiceSettings {
   const { protocol, settings } = modePreset(service.mode);
   const own = service[protocol as keyof ProtocolSettings];
@@ -49,8 +52,8 @@ function withModeSettings(service: ServiceSettings): ServiceSettings {
 }
 
 /**
- * The run's scenario as it would be saved to a file: with its disabled timeline entries, and without generated
- * background clients.
+ * Returns the run's scenario as it would be saved to a file: with its disabled timeline entries,
+ * and without generated background clients.
  */
 export function writtenScenario(run: Run): Parsed<Scenario> {
   const explicit = scenarioWithSettings(run, isAsShipped(run));
@@ -113,7 +116,10 @@ function applyReplicas(draft: Scenario, run: Run): ReturnType<typeof refused> | 
   return null;
 }
 
-/** Gives `draft` the run's level of traffic, if it has one. The scenario needs a `crowd` to take the defaults from. */
+/**
+ * Applies the run's level of traffic to `draft`, if the run sets one. The scenario must have a
+ * `crowd` (its background clients), which supplies the defaults.
+ */
 function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof refused> | null {
   const level = trafficOf(run);
   if (level === undefined) return null;
@@ -150,7 +156,10 @@ export function withPlainTimes(run: Run): Run {
   return { ...run, settings };
 }
 
-/** The index of the entry in `run.settings` that makes the scenario invalid. Null if the scenario is valid. */
+/**
+ * Returns the index of the entry in `run.settings` that makes the scenario invalid, or null if the
+ * scenario is valid.
+ */
 export function unfitSetting(run: Run): number | null {
   const fits = (count: number): boolean =>
     writtenScenario({ ...run, settings: run.settings.slice(0, count) }).ok;

@@ -2,7 +2,11 @@ import { NoTrace } from '../kernel/no-trace.ts';
 import type { Run } from '../scenario/types.ts';
 import { createSimulation } from './create.ts';
 
-/** The same run without meanings. It is simulated until every intervention has its machine and its time. */
+/**
+ * Returns the same run with a concrete target and time for every intervention. An intervention may
+ * be symbolic (`meant`), such as "crash the leader", so the run is simulated until all of them have
+ * been resolved.
+ */
 export function resolvedRun(run: Run): Run {
   if (!run.interventions.some(({ meant }) => meant)) return run;
   const simulation = createSimulation(run, { measured: false, trace: new NoTrace() });

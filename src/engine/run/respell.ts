@@ -87,7 +87,7 @@ function respelledAct(act: UnknownFields, references: References): UnknownFields
     act['fields'],
     matcher(known.map((field) => field.name)),
     (value, field) => {
-      const [is, ...others] = new Set(known.flatMap((one) => (one.name === field ? [one.is] : [])));
+      const [is, ...others] = new Set(known.flatMap((candidate) => (candidate.name === field ? [candidate.is] : [])));
       if (is === undefined || is === 'text' || others.length > 0) return value;
       return is === 'key' ? withReferences(value, references, 'key') : respelled(v.number(), value);
     },
@@ -128,12 +128,13 @@ const respelledSettings = (
  * Converts a hand-typed scenario to canonical spelling and fills in its defaults, without validating it. `data` must
  * not nest deeper than `LIMITS.depth`.
  */
-export const respelledScenario = (data: unknown): unknown => completed(migratedScenario(data));
+export const respelledScenario = (data: unknown): unknown => normaliseScenario(migratedScenario(data));
 
-function completed(data: unknown): unknown {
+function normaliseScenario(data: unknown): unknown {
   const shaped = respelled(scenarioSchema, data);
   if (!isFields(shaped)) return shaped;
-  // Defaults follow references, and add ids that other references may name.
+  // Correct the references both before and after filling in the defaults. The defaults depend on
+  // references, and they add ids that other references may name.
   const complete = withDefaults(withReferences(shaped, referencesOf(shaped)) as UnknownFields);
   const references = referencesOf(complete);
   const scenario = withReferences(complete, references) as UnknownFields;
@@ -150,7 +151,7 @@ export function respelledRun(data: unknown): unknown {
   if (!isFields(data)) return data;
   const { scenario: written, ...rest } = data;
   const name = typeof written === 'string' ? builtInName(written) : undefined;
-  const scenario = fieldsIn(name === undefined ? completed(written) : builtIn(name));
+  const scenario = fieldsIn(name === undefined ? normaliseScenario(written) : builtIn(name));
   const references = referencesOf(scenario);
   const run = mapFields(
     respelled(runSchema, rest) as UnknownFields,

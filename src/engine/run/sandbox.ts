@@ -1,7 +1,10 @@
 import { isSandboxLoadedFor, loadSandbox, loadedSandbox } from '../protocol/custom/load.ts';
 import { protocolSourcesIn } from '../scenario/custom-protocol.ts';
 
-/** True if `data` holds a user's protocol, and what runs it is not loaded yet. */
+/**
+ * Returns true if `data` contains a user-written protocol, and the sandbox that runs it is not
+ * loaded yet.
+ */
 export const needsSandbox = (data: unknown): boolean =>
   !protocolSourcesIn(data).every(isSandboxLoadedFor);
 

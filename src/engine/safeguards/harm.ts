@@ -1,8 +1,11 @@
-/** Tells which differences between two outcomes are large enough to be harm. */
+/**
+ * Compares a run with a safeguard on and off, and decides which differences are large enough to
+ * count as harm. A safeguard is a protective feature of a protocol, such as Raft's pre-vote.
+ */
 import type { Micros } from '../model.ts';
 import type { SafeguardOutcome } from './outcome.ts';
 
-/** From the worst to the mildest. */
+/** The kinds of harm, from the worst to the mildest. */
 const HARMS = [
   'lostWrite',
   'staleRead',
@@ -13,24 +16,31 @@ const HARMS = [
 ] as const;
 export type SafeguardHarm = (typeof HARMS)[number];
 
-const LEAST_DELAY: Micros = 300_000;
+const MIN_HARMFUL_DELAY: Micros = 300_000;
 
 export interface OutcomePair {
   readonly on: SafeguardOutcome;
   readonly off: SafeguardOutcome;
 }
 
-/** How much more of a harm there is without the safeguard: a count, or for `behind` the worst replica's time. */
+/**
+ * Returns how much more of a harm occurs without the safeguard. This is a count, except for
+ * `behind`, where it is the extra time for which the worst replica lagged.
+ */
 export function excessOf(harm: SafeguardHarm, { on, off }: OutcomePair): number {
   if (harm === 'behind') return Math.max(...off.behind.map((time, at) => time - on.behind[at]!));
   if (harm !== 'unanswered') return off[harm] - on[harm];
-  // A request that is still open in one of the runs may yet end as it did in the other.
+  // Leave out requests that are still open in the run without the safeguard, since they may yet be
+  // answered.
   return on.answered - off.answered - Math.max(0, on.requests - off.requests);
 }
 
-/** The smallest excess that counts. An election that ends a little later costs a few answers in any busy run. */
+/**
+ * Returns the smallest excess that counts as harm. A margin is needed because, in any busy run, an
+ * election that ends a little later costs a few answers.
+ */
 function marginOf(harm: SafeguardHarm, on: SafeguardOutcome): number {
-  if (harm === 'behind') return LEAST_DELAY;
+  if (harm === 'behind') return MIN_HARMFUL_DELAY;
   if (harm !== 'unanswered') return Math.max(1, Math.sqrt(on[harm]));
   return Math.max(1, Math.min(5, on.requests / 20), Math.sqrt(on.requests - on.answered));
 }
@@ -43,7 +53,10 @@ type Judged = OutcomePair & {
   readonly alsoOff: readonly string[];
 };
 
-/** Orders safeguards by the harm that they prevented. One that mattered alone comes before one that another hid. */
+/**
+ * Compares two safeguards for sorting, so that the one that prevented the worst harm comes first. A
+ * safeguard that mattered on its own comes before a safeguard whose effect was hidden by another.
+ */
 export function worstFirst(a: Judged, b: Judged): number {
   const [ofA] = a.harms;
   const [ofB] = b.harms;

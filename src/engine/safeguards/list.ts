@@ -1,4 +1,7 @@
-/** The safeguards of all protocols, and which of them a service has switched on. */
+/**
+ * Lists the safeguards (protective features, such as Raft's pre-vote) of all protocols, and finds
+ * out which of them a service has switched on.
+ */
 import { DYNAMO_SAFEGUARDS } from '../protocol/dynamo/safeguards.ts';
 import { RAFT_SAFEGUARDS } from '../protocol/raft/safeguards.ts';
 import type { Safeguard } from '../protocol/safeguard.ts';
@@ -19,7 +22,10 @@ export const SAFEGUARDS = Object.entries(BY_PROTOCOL).flatMap(([protocol, safegu
   safeguards.map((safeguard): ListedSafeguard => ({ ...safeguard, protocol })),
 );
 
-/** Whose safeguards. `mode` is needed only after a switch of mode during the run. */
+/**
+ * Identifies the service whose safeguards are meant. `mode` is needed only if the service has
+ * switched mode during the run.
+ */
 export interface SafeguardScope {
   readonly service: string;
   readonly mode?: Mode | undefined;
@@ -27,11 +33,14 @@ export interface SafeguardScope {
 
 export interface SafeguardState extends Pick<ListedSafeguard, 'id' | 'hiddenBy' | 'upstream'> {
   readonly isOn: boolean;
-  /** The settings that switch it the other way. Null removes a setting. */
+  /** The setting changes that toggle the safeguard. A value of null removes the setting. */
   readonly toggle: readonly { readonly path: string; readonly value: Setting['value'] | null }[];
 }
 
-/** The safeguards that have a part to play under the service's settings. */
+/**
+ * Returns the safeguards that are relevant under the service's settings, each with its on/off
+ * state.
+ */
 export function safeguardsOf(
   { services }: Pick<Scenario, 'services'>,
   { service: name, mode }: SafeguardScope,
@@ -51,5 +60,5 @@ export function safeguardsOf(
   });
 }
 
-/** True of an injected bug that is nothing but a safeguard switched off. */
+/** Returns true if the injected bug called `name` merely switches a safeguard off. */
 export const isSafeguardBug = (name: string): boolean => SAFEGUARDS.some(({ bug }) => bug === name);

@@ -1,4 +1,9 @@
-/** Replays a run with and without each safeguard, and credits one only for harm that other seeds show too. */
+/**
+ * Measures what each safeguard (a protective feature, such as Raft's pre-vote) prevents, by
+ * replaying a run with the safeguard on and off. A difference is attributed to the safeguard only
+ * if it also appears with several other random seeds. If a safeguard makes no difference on its
+ * own, it is measured again with the safeguards that could hide its effect switched off.
+ */
 import type { Micros } from '../model.ts';
 import { resolveScenario } from '../run/resolve.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
@@ -20,23 +25,35 @@ export interface SafeguardsInput extends SafeguardScope {
 
 export interface SafeguardRow extends OutcomePair {
   readonly id: SafeguardId;
-  /** The run as it is. */
+  /** The outcome of the run with its current settings. */
   readonly now: SafeguardOutcome;
-  /** Empty unless the safeguard mattered. */
+  /** The harms that the safeguard prevented. The list is empty if it made no difference. */
   readonly harms: readonly SafeguardHarm[];
-  /** The safeguards that hid the harm. They are off in both outcomes. */
+  /**
+   * The other safeguards that would have hidden the harm. They are switched off in both of the
+   * compared outcomes.
+   */
   readonly alsoOff: readonly SafeguardId[];
-  /** True if the run is worse without it, but not on every other seed. */
+  /**
+   * True if the run is worse without the safeguard, but some of the other seeds do not confirm
+   * that.
+   */
   readonly isChance: boolean;
 }
 
-/** A fault that loses messages at random leaves far more to chance. */
+/**
+ * How many other seeds must confirm a harm. More are needed if a fault loses messages at random,
+ * since chance then plays a larger part.
+ */
 const OTHER_SEEDS = { usual: 4, withRandomLoss: 12 };
-/** Other seeds stop this long after the last intervention, if all the harm has shown by then. */
+/**
+ * How long the replays with other seeds continue after the last intervention, provided that all the
+ * harm is visible by then.
+ */
 const AFTERMATH: Micros = 6_000_000;
 
-const isRandomLoss = (one: Intervention): boolean =>
-  one.kind === 'storm' || (one.kind === 'set' && one.path.endsWith('.loss'));
+const isRandomLoss = (intervention: Intervention): boolean =>
+  intervention.kind === 'storm' || (intervention.kind === 'set' && intervention.path.endsWith('.loss'));
 
 function interventionsOf(run: Run): Intervention[] {
   const scenario = resolveScenario(run);
@@ -44,9 +61,10 @@ function interventionsOf(run: Run): Intervention[] {
 }
 
 /**
- * Transfers that give each fault the leader that it met in this run. Another seed elects another leader, and would turn
- * "isolate the leader" into "isolate a follower". A fault with a meaning needs none, but a scenario's timeline has no
- * meanings.
+ * Returns leadership transfers that make each fault hit the same leader as in this run. Without
+ * them, another seed could elect another leader, and turn "isolate the leader" into "isolate a
+ * follower". A fault that targets the leader symbolically (`meant`) needs no transfer, but the
+ * faults in a scenario's timeline are never symbolic.
  */
 export function leaderTransfers(
   run: Run,
@@ -77,7 +95,10 @@ const keyOf = (run: Run): string =>
 
 type Measure = (run: Run, end: Micros) => Sliced<SafeguardOutcome>;
 
-/** The task of the Safeguards tab. While a run plays, each call takes over the outcomes that the last one measured. */
+/**
+ * Creates the background task of the Safeguards tab. While a run plays, each call of the task
+ * reuses the outcomes that the previous call measured.
+ */
 export function createSafeguardMeasurer(replayer = new Replayer()) {
   let outcomes = new Map<string, SafeguardOutcome>();
   return (input: SafeguardsInput) => {
@@ -86,7 +107,8 @@ export function createSafeguardMeasurer(replayer = new Replayer()) {
     outcomes = new Map();
     return measureRows(input, function* (run, until) {
       const name = `${service} ${until} ${keyOf(run)}`;
-      // The simulations of other seeds are too many to keep.
+      // Keep only the simulations of the run's own seed for reuse, because those of the other seeds
+      // are too many.
       const isRetained = until === input.until && run.seed === input.run.seed;
       const outcome =
         outcomes.get(name) ??
@@ -118,7 +140,7 @@ function* measureRows(
     const base = withSafeguards(run, scope, alsoOff, false);
     const on = withSafeguards(base, scope, [id], true);
     const off = withSafeguards(base, scope, [id], false);
-    function* pairAt(end: Micros, vary = (one: Run) => one): Sliced<OutcomePair> {
+    function* pairAt(end: Micros, vary = (unchanged: Run) => unchanged): Sliced<OutcomePair> {
       return { on: yield* measure(vary(on), end), off: yield* measure(vary(off), end) };
     }
     const pair = yield* pairAt(until);
@@ -127,7 +149,7 @@ function* measureRows(
     const end = seen.every((harm) => early.includes(harm)) ? soon : until;
     let harms = seen;
     for (let offset = 1; offset <= seedCount && harms.length > 0; offset++) {
-      const again = harmsOf(yield* pairAt(end, (one) => reseeded(one, offset, transfers)));
+      const again = harmsOf(yield* pairAt(end, (variant) => reseeded(variant, offset, transfers)));
       harms = harms.filter((harm) => again.includes(harm));
     }
     return {

@@ -1,4 +1,7 @@
-/** Measures what a safeguard can change in a run. */
+/**
+ * Measures the aspects of a run that a safeguard (a protective feature, such as Raft's pre-vote)
+ * can change.
+ */
 import { countOutcomes } from '../analysis/outcomes.ts';
 import type { RunObserver } from '../kernel/ports.ts';
 import { divergence } from '../measure/divergence.ts';
@@ -18,15 +21,17 @@ export interface SafeguardOutcome extends Readonly<
   readonly requests: number;
   readonly answered: number;
   readonly elections: readonly { readonly at: Micros; readonly host: string }[];
-  /** Elections won after the first, except those that a transfer of leadership asked for. */
+  /**
+   * The number of elections won after the first, except those that a leadership transfer requested.
+   */
   readonly newLeaders: number;
-  /** For how long each replica of a leaderless service lacked the newest version. */
+  /** How long each replica of a leaderless service lacked the newest version. */
   readonly behind: readonly Micros[];
 }
 
 interface Sampled {
   readonly won: { readonly at: Micros; readonly slot: number }[];
-  /** By slot. */
+  /** How long each replica lacked the newest version, indexed by replica slot. */
   readonly behind: Micros[];
 }
 
@@ -64,7 +69,7 @@ export function* measureOutcome(
     return host === undefined ? [] : { at, host };
   });
   const transfers = [...scenario.timeline, ...played.interventions].filter(
-    (one) => one.kind === 'transfer',
+    (intervention) => intervention.kind === 'transfer',
   );
   const isAskedFor = ({ at, host }: (typeof elections)[number]): boolean =>
     transfers.some(

@@ -1,4 +1,7 @@
-/** Switches safeguards in a run's settings. */
+/**
+ * Switches safeguards (protective features, such as Raft's pre-vote) on and off by changing a run's
+ * settings.
+ */
 import { resolveScenario } from '../run/resolve.ts';
 import { valueAt } from '../scenario/assign.ts';
 import type { Run } from '../scenario/types.ts';
@@ -13,22 +16,23 @@ export function safeguardsOfRun(run: Run, scope: SafeguardScope): SafeguardState
   return scenario.ok ? safeguardsOf(scenario.value, scope) : [];
 }
 
-function changed(run: Run, changes: Changes): Run {
+function applyChanges(run: Run, changes: Changes): Run {
   const settings = [
     ...run.settings.filter(({ path }) => changes.every((change) => change.path !== path)),
     ...changes.flatMap(({ path, value }) => (value === null ? [] : [{ path, value }])),
   ];
   const bug = changes.find(({ path, value }) => value === null && path.endsWith('.bug'));
   if (!bug || typeof run.scenario === 'string') return { ...run, settings };
-  // No value means "no bug", so one that is written in the scenario has to be deleted there.
+  // A setting has no value that means "no bug". So if the scenario itself specifies the bug, delete
+  // it from a copy of the scenario.
   const scenario = deepCopy(run.scenario) as typeof run.scenario;
   delete (valueAt(scenario, bug.path.replace(/\.bug$/, '')) as { bug?: string } | undefined)?.bug;
   return { ...run, scenario, settings };
 }
 
 /**
- * The changes that switch a safeguard; null if none can. Removing a setting is preferred, so that switching twice gives
- * the first run back.
+ * Returns the setting changes that switch a safeguard on or off, or null if it cannot be switched.
+ * Prefers to remove a setting, so that switching twice restores the original run.
  */
 export function safeguardChanges(
   run: Run,
@@ -36,7 +40,7 @@ export function safeguardChanges(
   id: SafeguardId,
   isOn: boolean,
 ): Changes | null {
-  const stateIn = (one: Run) => safeguardsOfRun(one, scope).find((state) => state.id === id);
+  const stateIn = (candidate: Run) => safeguardsOfRun(candidate, scope).find((state) => state.id === id);
   const now = stateIn(run);
   if (!now) return null;
   if (now.isOn === isOn) return [];
@@ -45,14 +49,17 @@ export function safeguardChanges(
   );
   const removal = now.toggle.map(({ path }) => ({ path, value: null }));
   const candidates = isSet ? [removal, now.toggle] : [now.toggle];
-  return candidates.find((changes) => stateIn(changed(run, changes))?.isOn === isOn) ?? null;
+  return candidates.find((changes) => stateIn(applyChanges(run, changes))?.isOn === isOn) ?? null;
 }
 
-/** The run with these safeguards on or off. One that cannot be switched stays as it is. */
+/**
+ * Returns the run with these safeguards switched on or off. A safeguard that cannot be switched is
+ * left unchanged.
+ */
 export const withSafeguards = (
   run: Run,
   scope: SafeguardScope,
   ids: readonly SafeguardId[],
   isOn: boolean,
 ): Run =>
-  ids.reduce((before, id) => changed(before, safeguardChanges(before, scope, id, isOn) ?? []), run);
+  ids.reduce((before, id) => applyChanges(before, safeguardChanges(before, scope, id, isOn) ?? []), run);

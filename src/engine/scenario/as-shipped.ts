@@ -1,6 +1,7 @@
 /**
- * Applies the real systems' defaults (`--as-shipped`), which each protocol lists in upstream-defaults.ts. Changing an
- * entry changes run results, so it needs a new engine revision.
+ * Applies the default settings of the real systems, such as etcd and Cassandra (the `--as-shipped`
+ * option). Each protocol lists them in its upstream-defaults.ts. Changing an entry changes the
+ * results of runs, so it needs a new engine revision.
  */
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { UpstreamDefault, UpstreamFields, ProtocolRecord } from '../protocol/record.ts';

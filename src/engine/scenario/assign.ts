@@ -2,7 +2,7 @@ import { refused } from '../validation/problem.ts';
 import type { Setting } from './types.ts';
 
 /** The singular noun for each scenario list, for error messages. */
-const THINGS: Partial<Record<string, string>> = {
+const ITEM_NOUNS: Partial<Record<string, string>> = {
   sites: 'site',
   fibres: 'fibre',
   hosts: 'host',
@@ -12,8 +12,10 @@ const THINGS: Partial<Record<string, string>> = {
 };
 
 /**
- * Sets the field at `path`, creating missing objects. A segment is a field name, a list index, an item's `id`
- * (`fibres.harbour.loss`) or an id prefix ending in `*`. Does not validate.
+ * Sets the field at `path`, creating missing objects on the way, but does not validate the value.
+ * Each segment of the path is a field name, a list index, an item's `id` (as in
+ * `fibres.harbour.loss`) or an id prefix that ends in `*`. Returns a failure if the path is
+ * invalid, and null otherwise.
  */
 export function assign(
   root: object,
@@ -29,7 +31,7 @@ export function assign(
       return problems.find((problem) => problem !== null) ?? null;
     }
     const name = Array.isArray(at) ? indexIn(at, segment) : segment;
-    const what = depth === 1 ? THINGS[segments[0]!] : undefined;
+    const what = depth === 1 ? ITEM_NOUNS[segments[0]!] : undefined;
     if (what !== undefined && (name === null || !Object.hasOwn(at, name))) {
       return refused('unknown-reference', path, { what, id: segment });
     }
@@ -49,7 +51,10 @@ export function assign(
   return refused('unknown-field', path);
 }
 
-/** The value at a setting path. For a path with `*`, that of the first matching item. */
+/**
+ * Returns the value at a setting path. For a path with `*`, returns the value in the first matching
+ * item.
+ */
 export function valueAt(root: object, path: string): unknown {
   let at: unknown = root;
   for (const segment of path.split('.')) {
@@ -60,7 +65,10 @@ export function valueAt(root: object, path: string): unknown {
   return at;
 }
 
-/** The ids of the list items that match a `prefix-*` path segment. Empty for any other segment. */
+/**
+ * Returns the ids of the list items that match a path segment of the form `prefix-*`. Returns an
+ * empty list for any other segment.
+ */
 function idsByPrefix(list: readonly unknown[], segment: string): string[] {
   if (!segment.endsWith('*')) return [];
   const ids = list.map((item) => (item as { id?: unknown } | null)?.id);

@@ -1,10 +1,16 @@
-/** Recognizes a whiteboard's run, so that links and files can lead there without loading the whiteboard. */
+/**
+ * Recognizes a run that belongs on the whiteboard (where the user steps a run by hand), so that
+ * links and files can be routed there without loading the whiteboard's code.
+ */
 import type { Micros } from '../model.ts';
 import type { Run } from './types.ts';
 
 export const BOARD_NAME = 'whiteboard';
 
-/** Until this time the run is an ordinary one, in which Raft elects its first leader. */
+/**
+ * The time at which manual stepping begins. Until then the run is simulated normally, so that Raft
+ * elects its first leader.
+ */
 export const BOARD_START: Micros = 1000;
 
 export const isBoardRun = ({ scenario }: Pick<Run, 'scenario'>): boolean =>

@@ -1,5 +1,8 @@
 import { KINDS } from '../datatypes/index.ts';
 import { kindsAmong } from './kinds.ts';
 
-/** Looks up the data types of a service's keys. Separate from kinds.ts, so that data types can be lazy-loaded. */
+/**
+ * Creates a lookup of the data type of each of a service's keys. This is separate from kinds.ts so
+ * that the data types can be lazy-loaded.
+ */
 export const kindsOf = kindsAmong(KINDS);

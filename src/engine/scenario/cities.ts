@@ -4,7 +4,10 @@ export interface City {
   readonly lat: number;
 }
 
-/** Known cities. `others` lists a city's alternative names and the cloud regions located in it. */
+/**
+ * The known cities. `others` lists a city's alternative names and the cloud regions that are
+ * located in it.
+ */
 const CITIES: readonly (readonly [name: string, lon: number, lat: number, others?: string])[] = [
   ['Mumbai', 72.8777, 19.076, 'मुंबई,Bombay,ap-south-1,asia-south1,West India,ap-mumbai-1'],
   ['Delhi', 77.209, 28.6139, 'दिल्ली,New Delhi,Delhi NCR,asia-south2'],
@@ -38,7 +41,7 @@ export const foldedName = (name: string): string =>
 export function cityNamed(name: string): City | undefined {
   const parts = [...name.split(/[(),/]/), ...name.split(/[(),/\s]/)].map(foldedName);
   const found = CITIES.find(([own, , , others = '']) =>
-    [own, ...others.split(',')].some((one) => one !== '' && parts.includes(foldedName(one))),
+    [own, ...others.split(',')].some((alias) => alias !== '' && parts.includes(foldedName(alias))),
   );
   return found && { name: found[0], lon: found[1], lat: found[2] };
 }

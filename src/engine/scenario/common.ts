@@ -7,7 +7,7 @@ export function cable(id: string, a: string, b: string, min: Micros, max: Micros
   return { id, a, b, latency: { kind: 'uniform', min, max } };
 }
 
-/** Latency from a client's phone to its host within a city. */
+/** The latency between a client's phone and its host within the same city. */
 export const CITY_ACCESS = { kind: 'uniform', min: ms(1), max: ms(2) } as const;
 
 /** The default background clients (`Crowd`). There are none until `crowd.size` is set. */
@@ -16,7 +16,8 @@ export const NO_CROWD: Crowd = {
   skew: 1,
   balance: 50_000,
   access: CITY_ACCESS,
-  // Shorter than the smallest gap between requests (`gapMin`), so each client has at most one pending operation.
+  // The deadline is shorter than the smallest gap between requests (`gapMin`), so each client has
+  // at most one pending operation.
   deadline: ms(250),
   gapMin: ms(300),
   gapMax: ms(500),

@@ -13,18 +13,24 @@ const crowdClient = (index: number): string => `crowd-${index + 1}`;
 
 const crowdWallet = (index: number): Key => `family-${index + 1}`;
 
-/** The number of wallets that the background clients share: `keys` if set, else one per two clients. */
+/**
+ * Returns the number of wallets that the background clients share: `keys` if it is set, or else one
+ * wallet per two clients.
+ */
 export function walletCount({ size, keys }: Pick<Crowd, 'size' | 'keys'>): number {
   return size === 0 ? 0 : (keys ?? Math.ceil(size / 2));
 }
 
-/** The wallets that the background clients share, the most popular first. */
+/** Returns the wallets that the background clients share, the most popular first. */
 export const crowdWallets = (crowd: Crowd): Key[] =>
   Array.from({ length: walletCount(crowd) }, (_, index) =>
     index === 0 && crowd.key !== undefined ? crowd.key : crowdWallet(index),
   );
 
-/** Zipf weights: the weight of rank r is proportional to 1 / r^skew. No weight is below 1. */
+/**
+ * Returns Zipf weights, in which the weight of rank r is proportional to 1 / r^skew. No weight is
+ * below 1.
+ */
 export function zipfWeights(count: number, skew: number): number[] {
   return Array.from({ length: count }, (_, index) =>
     Math.max(1, Math.round(WEIGHT_FIRST / power(index + 1, skew))),
@@ -34,7 +40,10 @@ export function zipfWeights(count: number, skew: number): number[] {
 export const crowdService = ({ services }: Pick<Scenario, 'services'>, crowd: Crowd): string =>
   crowd.service ?? Object.keys(services)[0]!;
 
-/** The sites and hosts that background clients are assigned to in turn. Defaults to each host of the service. */
+/**
+ * Returns the sites and hosts to which background clients are assigned in rotation. The default is
+ * every host of the service.
+ */
 function crowdPlaces(scenario: Scenario, crowd: Crowd): ClientPlace[] {
   if (crowd.at !== undefined) return crowd.at;
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
@@ -42,7 +51,10 @@ function crowdPlaces(scenario: Scenario, crowd: Crowd): ClientPlace[] {
   return hosts.map((host) => ({ site: siteOf.get(host) ?? host, host }));
 }
 
-/** Returns the scenario with its `crowd` setting expanded into clients and wallets. Idempotent. */
+/**
+ * Returns the scenario with its `crowd` setting expanded into clients and wallets. Expanding a
+ * second time changes nothing.
+ */
 export function expandCrowd(scenario: Scenario): Scenario {
   const { crowd } = scenario;
   if (crowd === undefined || crowd.size === 0) return scenario;
@@ -99,7 +111,8 @@ function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSetting
     const turn = payers.indexOf(client);
     if (turn < 0) return client;
     const amount = amounts[turn % amounts.length]!;
-    // Paying in the middle of a turn keeps payments away from faults that are scripted at round times.
+    // Pay in the middle of each client's time slot, so that payments do not coincide with faults
+    // that are scripted at round times.
     const timing = { phase: turn * gap + Math.floor(gap / 2), gapMin: round, gapMax: round };
     const payment = { readShare: 0, payMin: amount, payMax: amount };
     return { ...client, workload: { ...workload, ...timing, ...payment } };

@@ -1,24 +1,30 @@
 /**
- * The run setting `protocol`: the source of a user's protocol. It is applied before the run's `mode`, so choosing a
- * mode replays the run under a built-in protocol and keeps the code.
+ * Handles the run setting `protocol`, which holds the source code of a user-written protocol. The
+ * setting is applied before the run's `mode`, so choosing a mode replays the run under a built-in
+ * protocol and still keeps the code.
  */
 import type { Run, Scenario } from './types.ts';
 
 export const PROTOCOL = 'protocol';
 
 export function protocolSourceOf({ settings }: Pick<Run, 'settings'>): string | undefined {
-  // The scenario's schema refuses anything but text.
+  // The cast is safe, because the scenario's schema rejects any value that is not a string.
   return settings.findLast(({ path }) => path === PROTOCOL)?.value as string | undefined;
 }
 
-/** The same run under the protocol in `source`. Await `loadSandbox()` before simulating it. */
+/**
+ * Returns the same run under the protocol in `source`. Await `loadSandbox()` before simulating it.
+ */
 export function withProtocol(original: Run, source: string): Run {
   const { mode: _, ...run } = original;
   const others = run.settings.filter(({ path }) => path !== PROTOCOL);
   return { ...run, settings: [...others, { path: PROTOCOL, value: source }] };
 }
 
-/** Gives the protocol to the switchable services or, if there are none, to the first service. */
+/**
+ * Makes the switchable services run the user-written protocol. If no service is switchable, the
+ * first service runs it.
+ */
 export function applyProtocol(draft: Scenario, source: string | undefined): void {
   if (source === undefined) return;
   const all = Object.values(draft.services);
@@ -27,10 +33,14 @@ export function applyProtocol(draft: Scenario, source: string | undefined): void
     Object.assign(service, { mode: 'custom', custom: { source } });
 }
 
-/** The sources of all users' protocols in some plain data, such as a run, a link or a task's input. */
+/**
+ * Returns the source code of every user-written protocol in some plain data, such as a run, a link
+ * or a task's input.
+ */
 export function protocolSourcesIn(data: unknown): string[] {
   const sources = new Set<string>();
-  // Not recursive, because a link's lesson has not been validated yet.
+  // Walk the data without recursion, because a lesson from a link has not been validated yet and
+  // may be nested very deeply.
   const objects = new Set<object>([[data]]);
   for (const object of objects) {
     const { path, value, custom } = object as {

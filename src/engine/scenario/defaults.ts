@@ -9,7 +9,7 @@ import { agreesOnBlocks } from './presets.ts';
 
 const SCHEDULE = ['start', 'gapMin', 'gapMax', 'readShare', 'payMin', 'payMax'];
 
-/** The fields that may have a default, by the path of their object in the JSON Schema. */
+/** The fields that may have a default, keyed by the path of their object in the JSON Schema. */
 export const DEFAULTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   '': ['detectionDelay'],
   'fibres[]': ['id'],
@@ -21,20 +21,30 @@ export const DEFAULTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   'cuts[]': ['groups'],
 };
 
-/** A list's items. One that is too long is refused later, so its tail does not matter. */
+/**
+ * Returns a list's items, up to the size limit. A longer list is rejected later, so its tail does
+ * not matter.
+ */
 const itemsOf = (list: unknown): unknown[] =>
   Array.isArray(list) ? list.slice(0, LIMITS.hosts) : [];
 
-/** Blocks take long: six confirmations of a longest chain need 12 s on average. */
+/**
+ * Returns true if the service is a blockchain. Blockchains need longer default timings, since six
+ * confirmations on a longest chain take 12 s on average.
+ */
 const hasBlocks = ({ mode }: UnknownFields): boolean =>
-  SERVICE_MODES.some((one) => one === mode && agreesOnBlocks(one));
+  SERVICE_MODES.some((known) => known === mode && agreesOnBlocks(known));
 
-/** One end of a range stands for both. The first request waits for Raft's first election. */
+/**
+ * Returns the defaults of a workload's schedule. If only one end of a range is given, the other end
+ * defaults to the same value. The first request is sent after Raft's first election.
+ */
 function scheduleDefaults(
   { gapMin, gapMax, payMin, payMax, writesTime }: UnknownFields,
   service: UnknownFields,
 ): UnknownFields {
-  // A client gives up its open request when the next is due, whatever its deadline.
+  // Use a long gap for blockchains, because a client abandons its open request when the next is
+  // due, whatever its deadline.
   const gap = hasBlocks(service) ? 30 * SECOND : SECOND;
   const amount = writesTime === true ? 0 : 1;
   return {
@@ -61,7 +71,8 @@ function filledClient(
   const name = client['service'] ?? (names.length === 1 ? names[0] : undefined);
   const service = fieldsIn(typeof name === 'string' ? services[name] : undefined);
   const host = itemsOf(service['hosts']).find((id) => siteOf.get(id) === client['site']);
-  // With an unknown host, any site will do: the error should name the host, not a missing site.
+  // If the host is unknown, use any site, so that validation reports the unknown host rather than a
+  // missing site.
   const site =
     'host' in client ? (siteOf.get(client['host']) ?? [...siteOf.values()][0]) : undefined;
   const workload = fillOne(client['workload'], (given) => {

@@ -2,7 +2,7 @@
 import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
-/** A data centre: a region in a multi-region scenario, otherwise a site. */
+/** A data centre, which is a region in a multi-region scenario and a site otherwise. */
 export interface FailureDomain {
   readonly id: string;
   readonly sites: readonly string[];
@@ -17,7 +17,8 @@ export interface FailureSpan {
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function domainsIn({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
-  // Racks that all stand at the site which their region is named after are one data centre.
+  // If all the hosts' sites are racks at the same coordinates as the hub site that their region is
+  // named after, treat them as one data centre.
   const hasHub = sites.some(
     (hub) =>
       !used.includes(hub) &&
@@ -32,13 +33,14 @@ export function domainsIn({ sites, hosts }: Scenario): FailureDomain[] {
   });
 }
 
-/** The data centres that have hosts. */
+/** Returns the data centres that have hosts. */
 export const placesIn = (scenario: Scenario): FailureDomain[] =>
   domainsIn(scenario).filter(({ hosts }) => hosts.length > 0);
 
 const leaves = ({ sites }: FailureDomain, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
+/** Returns the interventions that cut `places` off from all other sites for the given time span. */
 export function cutOff(
   { fibres: all }: Scenario,
   places: readonly FailureDomain[],
@@ -53,14 +55,17 @@ export function cutOff(
   ];
 }
 
-/** Blocks all traffic between two data centres. Unlike a cut link, a block cannot be routed around. */
+/**
+ * Returns the interventions that block all traffic between two data centres. Unlike a cut link, a
+ * block cannot be routed around.
+ */
 export function apart(
-  one: FailureDomain,
+  source: FailureDomain,
   other: FailureDomain,
   { from, to }: FailureSpan,
   isOneWay = false,
 ): Intervention[] {
-  const there = one.hosts.flatMap((a) => other.hosts.map((b): [string, string] => [a, b]));
+  const there = source.hosts.flatMap((a) => other.hosts.map((b): [string, string] => [a, b]));
   const pairs = isOneWay ? there : [...there, ...there.map(([a, b]): [string, string] => [b, a])];
   return [
     { kind: 'block', at: from, pairs },
@@ -68,7 +73,7 @@ export function apart(
   ];
 }
 
-/** Ids of the links between data centres. */
+/** Returns the ids of the links between data centres. */
 export function longLinksOf(scenario: Scenario): string[] {
   const places = placesIn(scenario);
   return scenario.fibres
@@ -76,7 +81,10 @@ export function longLinksOf(scenario: Scenario): string[] {
     .map(({ id }) => id);
 }
 
-/** Adds a storm (extra delay and loss) to every link between data centres. */
+/**
+ * Returns the intervention that puts a storm (extra delay and loss) on every link between data
+ * centres.
+ */
 export function stormOver(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
   const fibres = longLinksOf(scenario);
   return fibres.length === 0 ? [] : [{ kind: 'storm', at: from, fibres, duration: to - from }];

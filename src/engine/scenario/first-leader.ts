@@ -1,4 +1,7 @@
-/** The run setting `leader`: the host whose election timer fires first, so that it wins the first election. */
+/**
+ * Applies the run setting `leader`, which makes one host's election timer fire first, so that this
+ * host wins the first election.
+ */
 import { unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { LIMITS } from '../validation/limits.ts';

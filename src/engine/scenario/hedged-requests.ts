@@ -4,14 +4,17 @@ import { HEDGED_REQUESTS, isAsShipped } from './presets.ts';
 import type { Run, Scenario } from './types.ts';
 
 /**
- * Rerouting around a cut can silence a live replica for over 400 ms. Suspecting it would refuse a request that has its
- * quorum. A hedged request does not wait for a dead replica, so the detector can afford to be this patient.
+ * The failure detector's timeout when requests are hedged. Rerouting around a cut can delay a live
+ * replica's messages by over 400 ms, and suspecting that replica would reject a request that could
+ * reach its quorum. The long timeout costs nothing, because a hedged request does not wait for a
+ * dead replica.
  */
 const SUSPECT_AFTER = 500_000;
 
 export function applyHedgedRequests(draft: Scenario, run: Run): void {
   if (run.settings.findLast(({ path }) => path === HEDGED_REQUESTS)?.value !== true) return;
-  // Cassandra asks only one more replica.
+  // With the real systems' defaults, turn hedging off, because Cassandra asks only one extra
+  // replica.
   const own = isAsShipped(run)
     ? { hedgeAfter: 0 }
     : { hedgeAfter: HEDGE_AFTER, suspectAfter: SUSPECT_AFTER };

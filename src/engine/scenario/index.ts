@@ -1,4 +1,4 @@
-/** This folder's part of ../internal.ts. */
+/** The exports of this folder that ../internal.ts re-exports to the rest of the app. */
 export {
   UPSTREAM_DEFAULTS,
   type NamedUpstreamDefault,

@@ -1,4 +1,7 @@
-/** The valibot schemas of interventions and timeline entries, with the fields that a scenario shares. */
+/**
+ * The valibot schemas of interventions and timeline entries, and of the fields that they share with
+ * the scenario's schema.
+ */
 import * as v from 'valibot';
 import { MODES } from '../protocol/modes.ts';
 import {

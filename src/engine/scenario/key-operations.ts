@@ -7,23 +7,29 @@ import { fitsPolicy } from './references/policies.ts';
 import type { Intervention, Scenario, ServiceSettings, Workload } from './types.ts';
 import { kindsOf } from './built-in-kinds.ts';
 
-/** The key's type-specific operations. Empty if it takes only `pay` and `add`. */
+/**
+ * Returns the actions that are specific to the key's data type. The list is empty if the key takes
+ * only `pay` and `add`.
+ */
 export const keyActForms = (
   service: Pick<ServiceSettings, 'keys'>,
   key: Key,
 ): readonly ActionSpec[] => kindsOf(service)(key).acts ?? [];
 
-/** True if the key is a CRDT. */
+/** Returns true if the key is a CRDT. */
 export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   kindsOf(service)(key).join !== undefined;
 
-/** True if the key refuses blind writes, as most CRDTs do, since overwriting one would drop concurrent changes. */
+/**
+ * Returns true if the key refuses blind writes. Most CRDTs do, since overwriting a CRDT would drop
+ * concurrent changes.
+ */
 const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
   mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
 
 /**
- * True if the key is checked for linearizability as a register: it is not a CRDT, and its data type does not
- * deduplicate operations itself.
+ * Returns true if the key is checked for linearizability as a register. That is so if it is not a
+ * CRDT, and its data type does not deduplicate operations itself.
  */
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !mergesAt(service, key) && kindsOf(service)(key).storedResult === undefined;
@@ -37,17 +43,26 @@ export function readResultOf(
   return content.data === null || !show ? content.data : show(content).items;
 }
 
-/** The service's keys that accept a multi-step payment: those whose data type calls other services. */
+/**
+ * Returns the service's keys that accept a multi-step payment, which are the keys whose data type
+ * calls other services.
+ */
 export function payeesOf(service: ServiceSettings): readonly Key[] {
   const kindOf = kindsOf(service);
   return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
 }
 
-/** True if any key's data type stores the result of each operation, which requires a replicated log such as Raft's. */
+/**
+ * Returns true if any key's data type stores the result of each operation, which requires a
+ * replicated log such as Raft's.
+ */
 export const needsLog = (service: ServiceSettings): boolean =>
   Object.keys(service.initial).some((key) => kindsOf(service)(key).storedResult !== undefined);
 
-/** True if all keys hold plain numbers, which is so when the service declares no data types in `keys`. */
+/**
+ * Returns true if all keys hold plain numbers, which is so when the service declares no data types
+ * in `keys`.
+ */
 export const holdsOnlyNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): boolean =>
   Object.keys(keys).length === 0;
 
@@ -116,7 +131,7 @@ function checkFields(
       if (keys.includes(received)) continue;
       return unknown('key', received, at);
     }
-    const expected = misfit(field, received);
+    const expected = unmetExpectation(field, received);
     if (expected === null) continue;
     return refused(typeof received === 'number' ? 'out-of-range' : 'wrong-type', at, {
       expected,
@@ -127,7 +142,7 @@ function checkFields(
 }
 
 /** Returns null if `value` is valid. Otherwise returns what was expected, such as `string` or `>=1`. */
-function misfit({ is }: ActField, value: string | number): string | null {
+function unmetExpectation({ is }: ActField, value: string | number): string | null {
   if (is === 'text' || is === 'key')
     return typeof value === 'string' && value !== '' ? null : 'string';
   if (typeof value === 'string') return 'whole';

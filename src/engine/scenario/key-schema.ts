@@ -16,20 +16,24 @@ export interface KeySettings {
    * How write conflicts are resolved: last write wins (default), a CRDT merge, keeping siblings, or the larger value.
    */
   join?: 'last-writer' | 'merge' | 'siblings' | 'greatest';
-  /** The unit of the value. Absent for a plain number. */
+  /** The unit of the value. It is absent for a plain number. */
   unit?: ValueUnit;
   /**
-   * Rupees that may be approved without coordination.
-   * - A merging `ledger`: per replica, until all others confirm. `share` means the replica's part of the balance;
-   * absent means no limit.
-   * - A card `terminal`: per sale, default 500.
+   * The amount in rupees that may be approved without coordination.
+   * - For a `ledger` that merges, the limit is per replica, and covers the payments that some other
+   *   replica has not confirmed. `share` means the replica's part of the balance. If absent, there
+   *   is no limit.
+   * - For a card `terminal`, the limit is per sale, and defaults to 500.
    */
   limit?: number | 'share';
-  /** The interval between settlement batches, for keys of kind `clearing`. Default: half an hour. */
+  /**
+   * The interval between settlement batches, for keys of kind `clearing`. The default is half an
+   * hour.
+   */
   every?: Micros;
   /** Whether an `account` key honours idempotency keys (default: true). If not, a retry is applied a second time. */
   idempotent?: boolean;
-  /** The state machine of a multi-step payment. Required if `kind` is `flow`. */
+  /** The state machine of a multi-step payment. It is required if `kind` is `flow`. */
   flow?: FlowTable;
 }
 

@@ -1,8 +1,16 @@
-/** What follows from the meaning of interventions without simulating. `simulation/meaning-resolver.ts` does the rest. */
+/**
+ * Helpers for symbolic interventions that need no simulation.
+ *
+ * An intervention may have a meaning (its `meant` field), such as "crash whoever is the leader" or
+ * "strike when this payment reaches its second replica". Its actual host and time are then chosen
+ * during the run, by `simulation/meaning-resolver.ts`, and may differ from the host and time that
+ * the run lists. Those choices are recorded in a `Resolution`.
+ */
 import type { Micros } from '../model.ts';
 import { isSameRunPart } from './same.ts';
 import type { Intervention, PaymentStop, PlainIntervention, Run } from './types.ts';
 
+/** The points in a payment's progress at which an intervention can be set to strike. */
 export const PAYMENT_STOPS = [
   'first',
   'second',
@@ -10,30 +18,43 @@ export const PAYMENT_STOPS = [
   'told',
 ] as const satisfies readonly PaymentStop[];
 
-/** A transfer of leadership is over within this time. */
+/** The longest time that a leadership transfer takes. */
 export const TRANSFER_TIME: Micros = 400_000;
 
-/** Where a run could not follow an intervention's meaning. */
+/**
+ * The reason why an intervention could not be applied as it was meant: there was no leader, another
+ * replica was the leader, or the payment never reached the chosen point.
+ */
 export type Miss = 'no-leader' | 'other-leader' | 'no-stop';
 
-/** An intervention that was played otherwise than it is listed, or not as it was meant. */
-interface Hit {
-  /** Its position in the run's interventions. */
+/**
+ * An intervention that ran on another host or at another time than the run lists, or whose intended
+ * target was not found.
+ */
+interface RetargetedIntervention {
+  /** The intervention's index in the run's list of interventions. */
   readonly index: number;
   readonly at: Micros;
   readonly host?: string;
   readonly misses: readonly Miss[];
-  /** With `other-leader`: who led instead. Absent if nobody did. */
+  /**
+   * The host that was the leader instead, if `misses` includes `other-leader`. It is absent if
+   * there was no leader.
+   */
   readonly leader?: string;
 }
 
-/** How a simulation has resolved the meanings so far. */
+/** The hosts and times that a simulation has so far chosen for its symbolic interventions. */
 export interface Resolution {
-  readonly hits: readonly Hit[];
-  /** The transfers that gave faults the leader that they were made under. */
+  readonly hits: readonly RetargetedIntervention[];
+  /**
+   * The leadership transfers that were added so that each fault meets the same leader as when the
+   * user created it.
+   */
   readonly transfers: readonly PlainIntervention[];
 }
 
+/** The resolution in which every intervention runs exactly as it is listed. */
 export const AS_LISTED: Resolution = { hits: [], transfers: [] };
 
 export function withoutMeaning(intervention: Intervention): PlainIntervention {
@@ -41,21 +62,30 @@ export function withoutMeaning(intervention: Intervention): PlainIntervention {
   return plain;
 }
 
-/** For an intervention that is given another time, which replaces the stop of a payment. */
+/**
+ * Returns the intervention without its tie to a point in a payment's progress. Use this when the
+ * intervention is given an explicit time instead.
+ */
 export function withoutStop(intervention: Intervention): Intervention {
   const { stop: _, ...meant } = intervention.meant ?? {};
   return { ...withoutMeaning(intervention), ...(Object.keys(meant).length > 0 && { meant }) };
 }
 
-/** The intervention at `index` of a run, with the time and the machine that it hit. */
-export function asPlayed(one: Intervention, index: number, { hits }: Resolution): Intervention {
-  const hit = hits.find((each) => each.index === index);
+/**
+ * Returns the intervention at `index` of a run, with the time and the host at which it actually
+ * ran.
+ */
+export function asPlayed(intervention: Intervention, index: number, { hits }: Resolution): Intervention {
+  const hit = hits.find((candidate) => candidate.index === index);
   return hit
-    ? { ...one, at: hit.at, ...(hit.host !== undefined && 'host' in one && { host: hit.host }) }
-    : one;
+    ? { ...intervention, at: hit.at, ...(hit.host !== undefined && 'host' in intervention && { host: hit.host }) }
+    : intervention;
 }
 
-/** The run with the times and the machines that its first `count` interventions hit, and no meanings. */
+/**
+ * Returns the run as it actually happened: its first `count` interventions get their actual times
+ * and hosts, and lose their symbolic meanings.
+ */
 export function playedRun(run: Run, resolution: Resolution = AS_LISTED, count = Infinity): Run {
   if (!run.interventions.some(({ meant }) => meant)) return run;
   const own = run.interventions
@@ -64,25 +94,32 @@ export function playedRun(run: Run, resolution: Resolution = AS_LISTED, count = 
   return { ...run, interventions: [...own, ...resolution.transfers].sort((a, b) => a.at - b.at) };
 }
 
-/** The earliest time at which an intervention can affect a run. A simulation must be told of it before then. */
+/**
+ * Returns the earliest time at which an intervention can affect a run. The intervention must be
+ * added to a simulation before that time.
+ */
 export function startOf({ at, meant }: Intervention): Micros {
   const own = Math.min(at, (meant?.stop?.paidAt ?? at) + 1);
   return meant?.ledBy ? Math.max(1, own - TRANSFER_TIME) : own;
 }
 
 /**
- * The earliest start of the interventions from index `from` on. Those of one instant are played together, so each
- * starts no later than the first of them.
+ * Returns the earliest time at which the interventions from index `from` onwards can affect a run.
+ * Interventions with the same time are applied together, so earlier list entries with the same time
+ * are included.
  */
 export function earliestStartOf(interventions: readonly Intervention[], from: number): Micros {
   let first = from;
   while (first > 0 && interventions[first]?.at === interventions[first - 1]!.at) first--;
   return interventions
     .slice(first)
-    .reduce((earliest, one) => Math.min(earliest, startOf(one)), Infinity);
+    .reduce((earliest, intervention) => Math.min(earliest, startOf(intervention)), Infinity);
 }
 
-/** The latest time up to which a simulation of one list is also one of the other. Infinity if they are equal. */
+/**
+ * Returns the latest time up to which two lists of interventions give identical simulations.
+ * Returns Infinity if the lists are equal.
+ */
 export function simulatedAlikeUntil(
   a: readonly Intervention[],
   b: readonly Intervention[],
@@ -92,12 +129,15 @@ export function simulatedAlikeUntil(
   return first < 0 ? Infinity : Math.min(earliestStartOf(a, first), earliestStartOf(b, first)) - 1;
 }
 
-/** An intervention that a run could not play as it was meant. */
-export interface MissedMeaning extends Pick<Hit, 'misses' | 'leader'> {
+/** An intervention that could not be applied as it was meant, with the reasons. */
+export interface MissedMeaning extends Pick<RetargetedIntervention, 'misses' | 'leader'> {
   readonly intervention: Intervention;
 }
 
-/** The latest one that was played from `since` on. */
+/**
+ * Returns the latest intervention, at or after time `since`, that could not be applied as it was
+ * meant. Returns null if there is none.
+ */
 export function latestMiss(
   { interventions }: Run,
   { hits }: Resolution,

@@ -71,7 +71,7 @@ export function resolveServiceInMode(
   presets: ModePresets = MODE_PRESETS,
 ): ResolvedService {
   const service = resolveService(id, { ...settings, mode }, presets);
-  const isChosen = (each: Mode): boolean => presets[each]!.numbers === 'chosen';
+  const isChosen = (candidate: Mode): boolean => presets[candidate]!.numbers === 'chosen';
   if (!isChosen(settings.mode) || isChosen(mode)) return service;
   const { read, write, quorum, readRepair } = presets[mode]!;
   return { ...service, read, write, quorum, readRepair };
@@ -84,13 +84,19 @@ export function resolveServices(scenario: Scenario, presets?: ModePresets): Reso
   );
 }
 
-/** The mode to display: that of the first switchable service, or else of the first service. */
+/**
+ * Returns the mode to display, which is the mode of the first switchable service, or else of the
+ * first service.
+ */
 export function modeOf(scenario: Scenario): Mode {
   const services = Object.values(scenario.services);
   return (services.find((service) => service.switchable) ?? services[0]!).mode;
 }
 
-/** A service's mode at time `now`. Of simultaneous switches, the last one listed wins. */
+/**
+ * Returns a service's mode at time `now`. If several switches happen at the same time, the last in
+ * the list wins.
+ */
 export function modeAt(
   { services, timeline }: Scenario,
   interventions: readonly Intervention[],
@@ -109,12 +115,13 @@ export function modeAt(
   return mode;
 }
 
-/** Path of the run setting that applies the real systems' defaults (see as-shipped.ts). */
+/** The path of the run setting that applies the real systems' defaults (see as-shipped.ts). */
 export const AS_SHIPPED = 'asShipped';
 
 /**
- * Path of the run setting that gives every service hedged requests. New playground runs have it. A scenario's default
- * would have changed the released runs.
+ * The path of the run setting that turns on hedged requests in every service. New playground runs
+ * have this setting. It is not a scenario default, because that would change the results of
+ * released runs.
  */
 export const HEDGED_REQUESTS = 'hedgedRequests';
 

@@ -25,14 +25,20 @@ const FIELDS_EXCEPT_INTERVENTIONS = [
   'engineRevision',
 ] as const;
 
-/** True if two runs differ at most in their interventions, so one can continue from their common prefix. */
+/**
+ * Returns true if two runs differ at most in their interventions. A simulation of either run can
+ * then be reused for the other, up to their first difference.
+ */
 export const isSameExceptInterventions = (a: Run, b: Run): boolean =>
   FIELDS_EXCEPT_INTERVENTIONS.every((part) => isSameRunPart(a[part], b[part]));
 
 export const isSameRun = (a: Run, b: Run): boolean =>
   isSameExceptInterventions(a, b) && isSameRunPart(a.interventions, b.interventions);
 
-/** The latest time up to which two sorted intervention lists agree. Infinity if they are equal. */
+/**
+ * Returns the latest time up to which two sorted lists of interventions agree, or Infinity if they
+ * are equal.
+ */
 export function sameUntil(a: readonly Intervention[], b: readonly Intervention[]): Micros {
   const longer = a.length > b.length ? a : b;
   const first = longer.findIndex((_, i) => !isSameRunPart(a[i], b[i]));

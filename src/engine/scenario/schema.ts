@@ -1,4 +1,7 @@
-/** The valibot schemas of scenarios and runs. They check shape and ranges; references.ts checks the rest. */
+/**
+ * The valibot schemas of scenarios and runs. They check shapes and ranges, and the files in
+ * references/ check the rest.
+ */
 import * as v from 'valibot';
 import { migratedRun, migratedScenario } from '../migrations/index.ts';
 import {
@@ -201,7 +204,8 @@ const finite = v.pipe(v.number(), v.finite('number'));
 export const setting = v.strictObject({
   path: shortTextSchema,
   value: v.union([
-    // The longest text that a setting holds. Each field has its own limit as well.
+    // Strings use the schema of protocol source code, which is the longest text that a setting can
+    // hold. Each field enforces its own limit as well.
     sourceSchema,
     finite,
     v.boolean(),
@@ -262,7 +266,7 @@ const restOfRun = v.omit(runSchema, ['scenario']);
 true satisfies Same<v.InferOutput<typeof scenarioSchema>, Scenario>;
 true satisfies Same<v.InferOutput<typeof runSchema>, Run>;
 
-/** Returns why `text` is not a valid id, service name or key; null if it is valid. */
+/** Returns the reason why `text` is not a valid id, service name or key, or null if it is valid. */
 export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | null {
   const named = parseShape({ id, word, key }[of], text);
   return named.ok ? null : named.problem;
@@ -292,7 +296,10 @@ export function scenarioProblems(data: unknown): readonly Problem[] {
   return strategy ? [strategy.problem] : found;
 }
 
-/** Returns `data` as a scenario if its structure is right, even if some field values are invalid. Otherwise null. */
+/**
+ * Returns `data` as a scenario if its structure is right, even if some field values are invalid.
+ * Returns null otherwise.
+ */
 export function unfinishedScenario(data: unknown): Scenario | null {
   const { value, hasValidStructure } = judgeShape(scenarioSchema, data);
   return hasValidStructure ? (value as Scenario) : null;

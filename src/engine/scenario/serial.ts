@@ -4,7 +4,10 @@ import { mergesAny } from './kinds.ts';
 import { modePreset, resolveServiceInMode } from './presets.ts';
 import type { Mode, ServiceSettings } from './types.ts';
 
-/** The service's Paxos level in `mode`; null if its write level is not serial or the mode ignores levels. */
+/**
+ * Returns the service's Paxos consistency level in `mode`. Returns null if its write level is not
+ * SERIAL, or if the mode ignores consistency levels.
+ */
 export function serialLevelIn(
   service: ServiceSettings,
   mode: Mode = service.mode,
@@ -13,7 +16,10 @@ export function serialLevelIn(
   return modePreset(mode).agreesBy === 'versions' && isSerial(write) ? write : null;
 }
 
-/** True if the service can use Paxos (the SERIAL levels): it has neither CRDTs nor staleness bounds. */
+/**
+ * Returns true if the service can use Paxos (the SERIAL levels), which requires that it has neither
+ * CRDTs nor staleness bounds.
+ */
 export const allowsSerial = (service: ServiceSettings): boolean =>
   !mergesAny(service) &&
   service.dynamo?.reportsStaleness !== true &&

@@ -5,11 +5,16 @@
 export type SetWhat = 'loss' | 'extra' | 'disk' | 'rate';
 export interface SetTarget {
   readonly what: SetWhat;
-  /** The id of the link to change, or of the host if `what` is `disk`. Empty if `what` is `rate`. */
+  /**
+   * The id of the link to change, or of the host if `what` is `disk`. It is empty if `what` is
+   * `rate`.
+   */
   readonly id: string;
 }
 
-/** Scale factor for encoding a loss probability in a share link, which can store only integers. */
+/**
+ * The scale factor for encoding a loss probability in a share link, which can store only integers.
+ */
 export const SHARES = 1_000_000;
 
 const RATE = 'waitingRoom.rate';

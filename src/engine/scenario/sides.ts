@@ -1,3 +1,8 @@
+/**
+ * Finds the sides of a network partition, which are the groups of hosts that can still reach each
+ * other, and gives each side a name to display.
+ */
+
 import type { Availability, Period } from '../measure/measures.ts';
 import type { Scenario, Site } from './types.ts';
 
@@ -7,7 +12,10 @@ export interface Side {
   readonly hosts: readonly string[];
 }
 
-/** For each site, a site that stands for all those which it can reach. */
+/**
+ * Finds the connected components of the network without the `cut` links. Maps each site to the site
+ * that represents its component.
+ */
 export function componentsOf(scenario: Scenario, cut: ReadonlySet<string>): Map<string, string> {
   const root = new Map(scenario.sites.map((site) => [site.id, site.id]));
   for (const fibre of scenario.fibres) {
@@ -20,7 +28,10 @@ export function componentsOf(scenario: Scenario, cut: ReadonlySet<string>): Map<
   return root;
 }
 
-/** The name of the group that lists exactly the sites of the side `root`. */
+/**
+ * Returns the name of the scenario's cut group that lists exactly the sites of the component
+ * `root`, if there is such a group.
+ */
 const nameBySites = (
   { cuts }: Scenario,
   component: ReadonlyMap<string, string>,
@@ -81,7 +92,7 @@ function placesOf({ sites, hosts: all }: Scenario, hosts: readonly string[]): re
   return [...new Set(names)];
 }
 
-/** The partition's sides in host order. There is one side if nothing is cut off. */
+/** Returns the partition's sides in host order. There is a single side if nothing is cut off. */
 export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   const component = componentsOf(scenario, new Set(cut));
   const members = new Map<string, string[]>();
@@ -95,7 +106,10 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   }));
 }
 
-/** Which of `sides` a site is on. A client is on its site's side, whichever replica it asks. None if no host is there. */
+/**
+ * Returns the side that a site is on, or undefined if the site can reach no host. A client is on
+ * its site's side, whichever replica it contacts.
+ */
 export function sideAt<S extends Side>(
   scenario: Scenario,
   cut: readonly string[],
@@ -146,6 +160,9 @@ export function namedPeriods(scenario: Scenario, periods: readonly Period[]): Na
   });
 }
 
-/** The current partition, or else the most recent one; undefined if there has been none. */
+/**
+ * Returns the current partition, or else the most recent partition. Returns undefined if there has
+ * been none.
+ */
 export const latestPartition = <P extends NamedPeriod>(periods: readonly P[]): P | undefined =>
   periods.findLast(({ sides }) => sides.length > 1);

@@ -1,9 +1,16 @@
-/** A run keeps its faults on machines that its layout lacks, so that they return with the machine. They are not played. */
+/**
+ * Handles interventions on machines that the run's layout (its number of replicas in each place)
+ * does not have. The run keeps such interventions, so that they apply again if the machine is added
+ * back, but they are not simulated.
+ */
 import { parseSetPath } from '../set-path.ts';
 import type { Intervention, Run, Scenario } from '../types.ts';
 import { LAYOUT_MAPS, machinesIn, rackLinkOf } from './maps.ts';
 
-/** The machines, and their own links, that the run's map can have but its layout lacks. */
+/**
+ * Returns the ids of the machines that the run's map can have but its layout lacks, together with
+ * the ids of their rack links.
+ */
 export function absentFrom(scenario: Scenario, run: Pick<Run, 'scenario'>): string[] {
   const map = LAYOUT_MAPS.get(run.scenario);
   const machines = (map?.places.flatMap((place) => machinesIn(map, place)) ?? []).filter(
@@ -12,29 +19,35 @@ export function absentFrom(scenario: Scenario, run: Pick<Run, 'scenario'>): stri
   return map?.hasRacks ? [...machines, ...machines.map(rackLinkOf)] : machines;
 }
 
-/** What remains of an intervention without the `absent` machines and links. Null if nothing does. */
-export function withoutAbsent(one: Intervention, absent: readonly string[]): Intervention | null {
+/**
+ * Returns the intervention without the `absent` machines and links, or null if none of its targets
+ * remains.
+ */
+export function withoutAbsent(intervention: Intervention, absent: readonly string[]): Intervention | null {
   const isThere = (id: string): boolean => !absent.includes(id);
-  if ('host' in one && !isThere(one.host)) return null;
-  if (one.kind === 'set') return isThere(parseSetPath(one.path)?.id ?? '') ? one : null;
-  if (one.kind === 'message') return (one.message.between ?? []).every(isThere) ? one : null;
-  if ('pairs' in one && !one.pairs.flat().every(isThere)) {
-    const pairs = one.pairs.filter((pair) => pair.every(isThere));
-    return pairs.length > 0 ? { ...one, pairs } : null;
+  if ('host' in intervention && !isThere(intervention.host)) return null;
+  if (intervention.kind === 'set') return isThere(parseSetPath(intervention.path)?.id ?? '') ? intervention : null;
+  if (intervention.kind === 'message') return (intervention.message.between ?? []).every(isThere) ? intervention : null;
+  if ('pairs' in intervention && !intervention.pairs.flat().every(isThere)) {
+    const pairs = intervention.pairs.filter((pair) => pair.every(isThere));
+    return pairs.length > 0 ? { ...intervention, pairs } : null;
   }
-  if ('hosts' in one && !one.hosts.every(isThere)) {
-    const hosts = one.hosts.filter(isThere);
-    return hosts.length > 0 ? { ...one, hosts } : null;
+  if ('hosts' in intervention && !intervention.hosts.every(isThere)) {
+    const hosts = intervention.hosts.filter(isThere);
+    return hosts.length > 0 ? { ...intervention, hosts } : null;
   }
-  if ('fibres' in one && !one.fibres.every(isThere)) {
-    const fibres = one.fibres.filter(isThere);
-    const where = one.kind === 'cut' && one.where?.filter((_, i) => isThere(one.fibres[i]!));
-    return fibres.length > 0 ? { ...one, fibres, ...(where && { where }) } : null;
+  if ('fibres' in intervention && !intervention.fibres.every(isThere)) {
+    const fibres = intervention.fibres.filter(isThere);
+    const where = intervention.kind === 'cut' && intervention.where?.filter((_, i) => isThere(intervention.fibres[i]!));
+    return fibres.length > 0 ? { ...intervention, fibres, ...(where && { where }) } : null;
   }
-  return one;
+  return intervention;
 }
 
-/** The interventions that a run plays: the scenario's timeline, then those of its own that its layout allows. */
+/**
+ * Returns the interventions that a run simulates: the scenario's timeline, followed by the run's
+ * own interventions on the machines that its layout has.
+ */
 export function playedInterventions(
   scenario: Scenario,
   run: Pick<Run, 'scenario' | 'interventions'>,

@@ -1,11 +1,16 @@
-/** Gives a built-in map another layout. Its clients keep their sites and their order, and so their requests. */
+/**
+ * Applies a layout (the number of replicas in each place) to the scenario of a built-in map. The
+ * clients keep their sites and their order, so they make the same requests in every layout.
+ */
 import { nearestSites } from '../../network/nearest.ts';
 import { componentsOf } from '../sides.ts';
 import type { ClientPlace, NamedCut, Scenario } from '../types.ts';
 import type { ReplicaLayout } from './counts.ts';
 import { machinesIn, rackLinkOf } from './maps.ts';
 
-/** Changes `draft`, which must be an unmodified copy of the map's scenario. */
+/**
+ * Applies the layout by mutating `draft`, which must be an unmodified copy of the map's scenario.
+ */
 export function applyLayout(draft: Scenario, { map, counts }: ReplicaLayout): void {
   const places = map.places.map((id, i) => {
     const all = machinesIn(map, id);
@@ -25,19 +30,22 @@ export function applyLayout(draft: Scenario, { map, counts }: ReplicaLayout): vo
     service.hosts = draft.hosts.map(({ id }) => id);
     delete service.dynamo?.perRegion;
   }
-  /** `turn` spreads the clients of a place over machines that are equally near. */
-  const rehomed = <C extends ClientPlace>(client: C, turn = 0): C => {
+  /**
+   * Assigns a client to a host of the new layout. `turn` spreads the clients of a place over hosts
+   * that are equally near.
+   */
+  const withNewHost = <C extends ClientPlace>(client: C, turn = 0): C => {
     const { all, used } = placeOf(client.host);
     const hosts = used.length > 0 ? used : nearestHosts(draft, client.site);
     const host = hosts[(all.indexOf(client.host) + turn) % hosts.length]!;
     return { ...client, host, ...(used.length === 0 && { routesAroundCuts: true }) };
   };
-  draft.clients = draft.clients.map((client) => rehomed(client));
+  draft.clients = draft.clients.map((client) => withNewHost(client));
   if (draft.crowd) {
     draft.crowd.at =
-      draft.crowd.at?.map((one) => rehomed(one)) ??
+      draft.crowd.at?.map((place) => withNewHost(place)) ??
       [0, 1, 2].flatMap((turn) =>
-        usualHosts.map(({ id, site }) => rehomed({ site, host: id }, turn)),
+        usualHosts.map(({ id, site }) => withNewHost({ site, host: id }, turn)),
       );
   }
   draft.cuts = draft.cuts
@@ -52,7 +60,10 @@ function nearestHosts({ sites, fibres, hosts }: Scenario, from: string): string[
   return nearestSites(sites.length, links, indexOf(from), targets).map((i) => hosts[i]!.id);
 }
 
-/** A side keeps its name whichever machines it has, even none. */
+/**
+ * Redefines each side of a named cut by its sites, so that the side keeps its name whichever
+ * machines it has, even if it has none.
+ */
 function withSidesBySite(
   scenario: Scenario,
   cut: NamedCut,

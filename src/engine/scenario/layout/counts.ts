@@ -1,4 +1,7 @@
-/** Reads and writes the value of the `replicas` setting. */
+/**
+ * Parses and formats the `replicas` setting, which gives the run's layout: the number of replicas
+ * in each place of a built-in map.
+ */
 import { passed, refused } from '../../validation/problem.ts';
 import type { Parsed } from '../../validation/problem.ts';
 import type { Run, Setting } from '../types.ts';
@@ -29,7 +32,10 @@ function countsIn(map: LayoutMap, value: Setting['value']): ReplicaCounts {
   return parts.length === 1 ? Array.from(map.byTotal[parts[0]! - 1] ?? '', Number) : parts;
 }
 
-/** The run's layout, which is the usual one without the setting. Refuses a scenario that is no built-in map. */
+/**
+ * Returns the run's layout, which is the map's default layout if the run has no `replicas` setting.
+ * Fails if the scenario is not a built-in map.
+ */
 export function replicaLayoutOf(run: Pick<Run, 'scenario' | 'settings'>): Parsed<ReplicaLayout> {
   const map = LAYOUT_MAPS.get(run.scenario);
   if (!map) {
@@ -43,22 +49,32 @@ export function replicaLayoutOf(run: Pick<Run, 'scenario' | 'settings'>): Parsed
   return refused('bad-layout', REPLICAS, { received: String(value), places, ...LAYOUT_LIMITS });
 }
 
-/** The layout as people write it: "4" in one city if a total stands for it, otherwise by place, as in "2+2+1". */
+/**
+ * Returns the layout as a value for the `replicas` setting. That is a total, such as 4, if the map
+ * has no racks and the total implies this layout. Otherwise it lists the count in each place, as in
+ * "2+2+1".
+ */
 export function layoutValue({ map, counts }: ReplicaLayout): number | string {
   const isByTotal = !map.hasRacks && map.byTotal.includes(counts.join(''));
   return isByTotal ? replicaTotal(counts) : counts.join('+');
 }
 
-/** The layouts of one city in which each adds a place to the one before. */
+/**
+ * Returns a series of layouts with one replica per place, in which each layout uses one more place
+ * than the layout before it.
+ */
 export const growingLayouts = (map: LayoutMap): ReplicaLayout[] =>
   (map.growth ?? []).map((_, last, order) => ({
     map,
     counts: map.places.map((place) => Number(order.indexOf(place) <= last)),
   }));
 
-/** The layout as the page names it. One of `growingLayouts` goes by its total too. */
+/**
+ * Returns the layout's name on the page. This is its setting value, except that a layout from
+ * `growingLayouts` is always named by its total.
+ */
 export function layoutName(layout: ReplicaLayout): string {
   const { map, counts } = layout;
-  const isGrowing = growingLayouts(map).some((one) => one.counts.join() === counts.join());
+  const isGrowing = growingLayouts(map).some((candidate) => candidate.counts.join() === counts.join());
   return String(isGrowing ? replicaTotal(counts) : layoutValue(layout));
 }

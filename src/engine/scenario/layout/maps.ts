@@ -1,6 +1,7 @@
 /**
- * The run setting `replicas`: how many replicas each place of a built-in map has. Links carry the setting and refer to
- * machines by position, so nothing here may change once it is released.
+ * Defines the layouts of the built-in maps, which are selected with the run setting `replicas`. A
+ * layout says how many replicas each place on the map has. Share links store this setting and refer
+ * to machines by position, so nothing here may change once it is released.
  */
 import type { Run } from '../types.ts';
 
@@ -13,13 +14,19 @@ export type ReplicaCounts = readonly number[];
 
 export interface LayoutMap {
   readonly places: readonly string[];
-  /** The number of replicas in each place without the setting. */
+  /** The number of replicas in each place if the run has no `replicas` setting. */
   readonly usual: number;
-  /** True if each machine is a site of its own, linked to its place. */
+  /** True if each machine is a separate site (a rack), with its own link to its place. */
   readonly hasRacks: boolean;
-  /** What `replicas=1`, `replicas=2` and so on stand for, with a digit for each place. */
+  /**
+   * The layouts that `replicas=1`, `replicas=2` and so on stand for. Each is a string with one
+   * digit per place.
+   */
   readonly byTotal: readonly string[];
-  /** The order in which the page's layouts add the places of one city. The first is its centre, and leads. */
+  /**
+   * The order in which places are added as the user increases the number of replicas on the page.
+   * The first place is the map's centre, and has the first leader.
+   */
   readonly growth?: readonly string[];
 }
 
@@ -27,7 +34,8 @@ const MUMBAI: LayoutMap = {
   places: ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'],
   usual: 1,
   hasRacks: false,
-  // The creek splits each even number in halves, and leaves the north the majority of each odd one.
+  // These layouts are chosen so that a cut along the city's creek splits an even total in half, and
+  // leaves the majority of an odd total in the north.
   byTotal: ['00100', '10010', '10011', '11110', '11111', '21111', '21121', '22121', '22221'],
   growth: ['bkc', 'worli', 'andheri', 'nariman-point', 'vashi'],
 };
@@ -58,7 +66,10 @@ export const LAYOUT_MAPS: ReadonlyMap<Run['scenario'], LayoutMap> = new Map([
 export const replicasSettingOf = ({ settings }: Pick<Run, 'settings'>) =>
   settings.findLast(({ path }) => path === REPLICAS)?.value;
 
-/** The ids of all the machines that a place can have. A layout uses the first few. */
+/**
+ * Returns the ids of all the machines that a place can have. A layout with n replicas in that place
+ * uses the first n.
+ */
 export const machinesIn = ({ hasRacks }: LayoutMap, place: string): string[] => [
   hasRacks ? `${place}-1` : place,
   `${place}-2`,

@@ -1,4 +1,7 @@
-/** What a layout does to a run's other settings. The run keeps them, so they apply again in a layout that fits. */
+/**
+ * Adapts a run's other settings to its layout (the number of replicas in each place). The run keeps
+ * the original settings, so they apply again in a layout that fits them.
+ */
 import type { Run, Scenario, Setting } from '../types.ts';
 import { absentFrom } from './absent.ts';
 import { REPLICAS } from './maps.ts';
@@ -14,8 +17,10 @@ const NAMED_COUNTS = new Map<unknown, number>([
 ]);
 
 /**
- * For each of the run's settings, the value that applies on the machines of `scenario`. An R or W above their number is
- * lowered. Null for a field of an absent machine, and for a replication factor that was set before the layout.
+ * Returns, for each of the run's settings, the value that applies to the machines of `scenario`. A
+ * read or write quorum that exceeds the number of machines is lowered to that number. The value is
+ * null for a setting of an absent machine, and for a replication factor that was set before the
+ * layout was chosen.
  */
 export function settingsOnLayout(scenario: Scenario, run: Run): (Setting['value'] | null)[] {
   const chosenAt = run.settings.findLastIndex(({ path }) => path === REPLICAS);
@@ -30,7 +35,10 @@ export function settingsOnLayout(scenario: Scenario, run: Run): (Setting['value'
   });
 }
 
-/** The settings that the run's layout lowers to `applied`, or leaves out if that is null. */
+/**
+ * Returns the settings that the run's layout changes. In each, `applied` is the lowered value, or
+ * null if the setting is ignored.
+ */
 export const settingsChangedByLayout = (scenario: Scenario, run: Run) =>
   settingsOnLayout(scenario, run).flatMap((applied, at) =>
     applied === run.settings[at]!.value ? [] : { ...run.settings[at]!, applied },

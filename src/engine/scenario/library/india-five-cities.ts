@@ -1,9 +1,10 @@
 /**
- * The `india-five-cities` scenario has one replica in each of five cities, so different cuts leave different
- * majorities. Asha is in Bengaluru and Ravi is in Delhi.
+ * The `india-five-cities` scenario has one replica in each of five cities, so different cuts leave
+ * different majorities. The client Asha is in Bengaluru, and the client Ravi is in Delhi.
  *
- * The delays are not slowed. They are assumed, at the scale of real networks, and equal those of the `india` scenario
- * and of the systems that use the same cities. The routes are not real cable maps.
+ * The delays are assumed values at the scale of real networks, and are not exaggerated. They equal
+ * those of the `india` scenario and of the systems that use the same cities. The routes are not
+ * real cable maps.
  */
 import type { ClientSettings, Fibre, Scenario, Site } from '../types.ts';
 import { cable, CITY_ACCESS, ms, NO_CROWD } from '../common.ts';

@@ -1,11 +1,12 @@
 /**
- * The `india` scenario: three cities with three racks each, a user-driven client in each city, and one in Indore
- * (a smaller city served by Mumbai). Each rack is its own site, linked to the city's hub, so it can be cut off
- * alone. Clients sit at the hubs.
+ * The `india` scenario has three cities with three racks each. There is a user-controlled client in
+ * each city, and another in Indore (a smaller city served by Mumbai). Each rack is its own site,
+ * linked to the city's hub, so it can be cut off alone. The clients are at the hubs.
  *
- * Assumed round trips: Mumbai-Delhi 40 ms, Mumbai-Bengaluru 50 ms, Delhi-Bengaluru 45 ms. Within a city about 2.4
- * ms, as measured in a cloud region. Indore-Mumbai is modelled as 2.4 times the light travel time. The routes are
- * not real cable maps.
+ * The assumed round-trip times are 40 ms for Mumbai-Delhi, 50 ms for Mumbai-Bengaluru and 45 ms for
+ * Delhi-Bengaluru. Within a city the round trip is about 2.4 ms, as measured in a cloud region.
+ * Indore-Mumbai is modelled as 2.4 times the travel time of light. The routes are not real cable
+ * maps.
  */
 import type { ClientSettings, Fibre, NamedCut, Scenario, Site } from '../types.ts';
 import { cable, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
@@ -124,7 +125,7 @@ export const india: Scenario = {
   ],
   crowd: {
     ...NO_CROWD,
-    // Alternate cities, so that consecutive clients are in different ones.
+    // Alternate between the cities, so that consecutive clients are in different cities.
     at: RACKS.flatMap((rack) => CITIES.map(({ id }) => ({ site: id, host: rackOf(id, rack) }))),
   },
   cuts: INDIA_CUTS,

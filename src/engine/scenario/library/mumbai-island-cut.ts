@@ -9,8 +9,8 @@ import { MUMBAI_CUTS, MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from './mumbai.ts';
 const WALLETS = ['wallet-1', 'wallet-2', 'wallet-3', 'wallet-4', 'wallet-5'];
 const CUSTOMERS_A_PLACE = 2;
 /**
- * Each wallet's initial balance in rupees. High enough that few payments are declined, at about 150 payments of Rs 55
- * per wallet per minute.
+ * Each wallet's initial balance in rupees. It is high enough that few payments are declined, given
+ * about 150 payments of Rs 55 per wallet per minute.
  */
 const OPENING_BALANCE = 20_000;
 

@@ -1,4 +1,7 @@
-/** Validation beyond the schema: ids exist and are unique, ranges are ordered, and hosts are connected. */
+/**
+ * Validates what the schema cannot: that ids exist and are unique, that ranges are ordered, and
+ * that hosts are connected.
+ */
 import { SECOND } from '../../model.ts';
 import { ordered, checkIds, fieldConflict, unknown } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
@@ -52,7 +55,7 @@ export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
   const names = scenarioIdsOf(scenario);
   const found = CHECKS.flatMap((check) => check(scenario, names)?.problem ?? []);
   if (found.length > 0) return found;
-  return [checkReach(scenario), checkTraffic(scenario)].flatMap((each) => each?.problem ?? []);
+  return [checkReach(scenario), checkTraffic(scenario)].flatMap((failure) => failure?.problem ?? []);
 }
 
 export function checkRunReferences(run: Run, scenario: Scenario): ValidationFailure | null {

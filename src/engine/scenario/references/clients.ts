@@ -31,7 +31,10 @@ export function checkClients(scenario: Scenario, names: ScenarioIds): Validation
 
 const triesAt = ({ retry }: ServiceSettings): number => 1 + (retry?.backoff.length ?? 0);
 
-/** The workload that drives a client: its own, or that of the client it follows. */
+/**
+ * Returns the workload that drives a client: the client's own, or the workload of the client that
+ * it follows.
+ */
 export function scheduleOf(
   { clients }: Scenario,
   { workload, follows }: ClientSettings,
@@ -120,14 +123,15 @@ export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFa
   return (
     checkLatency(crowd.access, 'crowd.access') ??
     checkSchedule(crowd, 'crowd') ??
-    // The limits on operations and messages assume that no client is faster than `gapMin`.
+    // Require `turns.gap` to be at least `gapMin`, because the limits on operations and messages
+    // assume that no client sends faster than that.
     ordered(crowd.gapMin, crowd.turns?.gap, 'crowd', ['gapMin', 'turns.gap']) ??
     checkCrowdKey(crowd, service) ??
     checkCrowdSize(scenario, crowd, service, clients)
   );
 }
 
-/** Checks that the key that the background clients are given accepts their payments. */
+/** Checks that the background clients' key accepts their payments. */
 function checkCrowdKey(crowd: Crowd, service: ServiceSettings): ValidationFailure | null {
   const { key, turns } = crowd;
   if (key === undefined) return null;
@@ -158,10 +162,10 @@ function checkCrowdSize(
     const schedule = scheduleOf(scenario, client);
     return sum + (schedule ? arrivals(scenario, schedule) : 0);
   }, 0);
-  const each =
+  const operationsPerClient =
     arrivals(scenario, crowd) * triesAt(scenario.services[crowdService(scenario, crowd)]!);
-  if (operations + crowd.size * each <= LIMITS.operations) return null;
-  const served = Math.max(0, Math.floor((LIMITS.operations - operations) / each));
+  if (operations + crowd.size * operationsPerClient <= LIMITS.operations) return null;
+  const served = Math.max(0, Math.floor((LIMITS.operations - operations) / operationsPerClient));
   return refused('too-large', 'crowd.size', { limit: served, of: 'here' });
 }
 

@@ -10,7 +10,9 @@ function checkName(among: object, what: string, id: string | undefined, path: st
   return refused('unknown-reference', path, { what, id, choices: Object.keys(among).join(', ') });
 }
 
-/** True for calls that complete or undo an earlier call. They are never declined. */
+/**
+ * Returns true for a call that completes or undoes an earlier call. Such calls are never declined.
+ */
 const followsUp = ({ act }: FlowCall): boolean => act === 'undo' || act === 'settle';
 
 function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, path: string) {
@@ -20,12 +22,12 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   if (call.party && call.key) return fieldConflict(`${at}.party`, 'either', `${at}.key`);
   if (call.party === 'payee' && request === 'pay')
     return refused('contradicts', `${at}.party`, { with: `${path}.request` });
-  const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
+  const originals = Object.fromEntries(Object.entries(calls).filter(([, other]) => !followsUp(other)));
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
   // A call that settles or undoes an earlier call (`call.of`) must have the same party, key and service as that call.
-  const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
-  const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
+  const [own, original] = [call, calls[call.of]!].map((entry) => ({ party: 'payer', ...entry }));
+  const field = (['party', 'key', 'service'] as const).find((name) => own![name] !== original![name]);
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
 }
 
@@ -77,7 +79,7 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   const { calls, stages, start, limit, onCancel } = table;
   const checkTarget = (id: string | undefined, at: string) => checkName(stages, 'stage', id, at);
   const problem = [
-    ...Object.entries(calls).map(([id, one]) => checkCall(table, one, `${path}.calls.${id}`, path)),
+    ...Object.entries(calls).map(([id, call]) => checkCall(table, call, `${path}.calls.${id}`, path)),
     checkTarget(start, `${path}.start`),
     checkTarget(onCancel, `${path}.onCancel`),
     checkTarget(limit?.onExceeded, `${path}.limit.onExceeded`),

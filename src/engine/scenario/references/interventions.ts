@@ -121,7 +121,7 @@ function checkSet(
     target.what === 'disk' ? ([names.hosts, 'host'] as const) : ([names.fibres, 'fibre'] as const);
   if (target.what !== 'rate' && !known.has(target.id))
     return unknown(what, target.id, `${path}.path`);
-  const expected = misfit(target.what, value);
+  const expected = unmetExpectation(target.what, value);
   if (expected === null) return null;
   return refused('out-of-range', `${path}.value`, { expected, received: value });
 }
@@ -153,8 +153,8 @@ function checkClientAct(
   return checkChange(service, asked.key, asked.change, `${path}.request.change`);
 }
 
-/** If `value` is invalid, returns an error code naming what was expected; otherwise null. */
-function misfit(what: SetWhat, value: number): string | null {
+/** Returns an error code that names what was expected if `value` is invalid, and null otherwise. */
+function unmetExpectation(what: SetWhat, value: number): string | null {
   if (what === 'loss') {
     const isShare = value >= 0 && value <= 1 && Math.round(value * SHARES) / SHARES === value;
     return isShare ? null : 'share';

@@ -3,7 +3,10 @@ import type { ValidationFailure } from '../../validation/checks.ts';
 import { refused } from '../../validation/problem.ts';
 import type { Intervention, Scenario } from '../types.ts';
 
-/** `absent` are the machines that only other layouts have. */
+/**
+ * Validates the symbolic targets (`meant`) of a run's interventions. `absent` lists the machines
+ * that exist only in other layouts of the run's map, which are still valid to name.
+ */
 export function checkMeanings(
   interventions: readonly Intervention[],
   { services, clients, hosts }: Scenario,

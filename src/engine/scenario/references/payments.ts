@@ -41,7 +41,7 @@ function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindA
 }
 
 export function checkPayments({ services }: Pick<Scenario, 'services'>): ValidationFailure | null {
-  const kinds = new Map(Object.entries(services).map(([id, one]) => [id, kindsOf(one)]));
+  const kinds = new Map(Object.entries(services).map(([id, service]) => [id, kindsOf(service)]));
   const kindAt: KindAt = (id, key) =>
     kinds.has(id) && Object.hasOwn(services[id]!.initial, key) ? kinds.get(id)!(key) : undefined;
   for (const [id, service] of Object.entries(services)) {

@@ -13,7 +13,10 @@ import type { Mode, ServiceSettings } from '../types.ts';
 
 export const hasPolicy = ({ policy }: ServiceSettings): boolean => activeRules(policy).length > 0;
 
-/** If the policy rule cannot work in `mode`, returns the offending field and the kind of conflict. Otherwise null. */
+/**
+ * Returns the offending field and the kind of conflict if the policy rule cannot work in `mode`.
+ * Returns null otherwise.
+ */
 function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   const record = PROTOCOL_RECORDS[modePreset(mode).protocol]!;
   const level = (['read', 'write'] as const).find((field) => rule[field] !== undefined);
@@ -25,7 +28,10 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   return null;
 }
 
-/** A replica keeps its protocol's settings for the whole run, so a mode that has its own must be there from the start. */
+/**
+ * Returns true if a run can switch between two modes while it plays. A replica keeps its protocol
+ * settings for the whole run, so both modes must have the same preset settings.
+ */
 export const canSwitchMidRun = (from: Mode, to: Mode): boolean =>
   modePreset(from).settings === modePreset(to).settings;
 
