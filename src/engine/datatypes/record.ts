@@ -303,7 +303,8 @@ function combined(a: Counts, b: Counts, combine: (a: number, b: number) => numbe
 export const greater = (a: Counts, b: Counts): Counts =>
   combined(a, b, (count, other) => Math.max(count, other));
 
-export const sums = (a: Counts, b: Counts): Counts => combined(a, b, (count, other) => count + other);
+export const sums = (a: Counts, b: Counts): Counts =>
+  combined(a, b, (count, other) => count + other);
 
 /**
  * Returns the amount that a change subtracts, which is nonzero for a payment or a negative `add`.

@@ -41,7 +41,11 @@ export function pastOf(hops: readonly CausalHop[], endpoint: Endpoint, event: Ev
 }
 
 /** Returns the causal future of the event at position `event` on the process `endpoint`. */
-export function futureOf(hops: readonly CausalHop[], endpoint: Endpoint, event: EventPosition): Cone {
+export function futureOf(
+  hops: readonly CausalHop[],
+  endpoint: Endpoint,
+  event: EventPosition,
+): Cone {
   const cone = new Map([[endpoint, event]]);
   for (const hop of hops.toSorted((a, b) => a.sent.eventIndex - b.sent.eventIndex)) {
     if (!hop.delivered || !inFuture(cone, hop)) continue;

@@ -180,7 +180,9 @@ export function messageDetailsOf(trace: Trace, message: LoggedMessage): MessageD
   const { simulation, messages } = trace;
   const { id, cause, serves, depth } = message.flight;
   const chain = chainTo(trace, message).slice(-MAX_LISTED);
-  const effects = [...messages.values()].filter(({ causedBy }) => causedBy === id).slice(0, MAX_LISTED);
+  const effects = [...messages.values()]
+    .filter(({ causedBy }) => causedBy === id)
+    .slice(0, MAX_LISTED);
   // The cast is safe, because payloads come only from protocols and clients.
   const payload = message.flight.payload as Payload;
   const timers = [
@@ -204,7 +206,9 @@ export function messageDetailsOf(trace: Trace, message: LoggedMessage): MessageD
     causes: chain.map(toTracedMessage),
     omittedCauseCount: depth - chain.length,
     effects: effects.map(toTracedMessage),
-    operations: [...ids].flatMap((operationId) => (operationId === 0 ? [] : (simulation.operation(operationId) ?? []))),
+    operations: [...ids].flatMap((operationId) =>
+      operationId === 0 ? [] : (simulation.operation(operationId) ?? []),
+    ),
     ...stepDetailsOf(trace, message.flight, payload),
   };
 }

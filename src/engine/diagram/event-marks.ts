@@ -60,7 +60,8 @@ export function messageMarks(partyOf: PartyOf, drawn: readonly LoggedMessage[]) 
         gathered: reply.gathered,
         lacksLeader: reply.why === 'no-leader',
       });
-    const isNamed = LABELLED_KINDS.test(kind) || ('json' in (payload as object) && !isReply(flight));
+    const isNamed =
+      LABELLED_KINDS.test(kind) || ('json' in (payload as object) && !isReply(flight));
     return isNamed && partyOf(from).kind === 'replica'
       ? markAt(partyOf(from), sentAt, { is: 'sends', kind: typeOfMessage(flight) })
       : [];

@@ -57,7 +57,8 @@ export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
     const isBare =
       settings.dynamo?.coordinator === 'outside' &&
       !keys[service]?.some((key) => simulation.replicaHosts(name, key).includes(id));
-    const client = isBare && clients[scenario.clients.findIndex((candidate) => candidate.host === id)];
+    const client =
+      isBare && clients[scenario.clients.findIndex((candidate) => candidate.host === id)];
     if (client) client.slots.push(slot);
     return client || own;
   });

@@ -141,7 +141,9 @@ export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId
   const { messages, requests } = trace;
   const own = [...served.keys()].map((id) => messages.get(id)!);
   const answers = new Map(
-    own.filter(({ flight }) => flight.to < 0).map((message) => [served.get(message.flight.id), message]),
+    own
+      .filter(({ flight }) => flight.to < 0)
+      .map((message) => [served.get(message.flight.id), message]),
   );
   const relays = own.filter(({ flight }) => flight.kind === 'forward-reply');
   const decidedAt = new Map<OperationId, Micros>(

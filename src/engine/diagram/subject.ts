@@ -82,7 +82,10 @@ function evidenceFor(simulation: Simulation, judge: RequestJudge, record: Operat
   return single ? [single] : others.filter(({ id }) => id !== record.id);
 }
 
-function recentRequestIds({ manualOperations, operations }: Simulation, service: string): OperationId[] {
+function recentRequestIds(
+  { manualOperations, operations }: Simulation,
+  service: string,
+): OperationId[] {
   const last = manualOperations.at(-1);
   if (last)
     return manualOperations
@@ -95,7 +98,8 @@ function recentRequestIds({ manualOperations, operations }: Simulation, service:
     SECOND * Math.floor((operations.at(operations.length - 1)?.invokedAt ?? 0) / SECOND);
   for (let at = operations.length - 1; at >= 0; at--) {
     const request = operations.at(at)!;
-    if (request.service === service && request.op.f !== 'read' && request.invokedAt < second) return [request.id];
+    if (request.service === service && request.op.f !== 'read' && request.invokedAt < second)
+      return [request.id];
   }
   return [];
 }
@@ -167,7 +171,8 @@ export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject 
   }
   const wasElectionLast = (moments.reelectedAt ?? 0) > (manualOperations.at(-1)?.invokedAt ?? 0);
   const election =
-    (about === 'election' || (!about && wasElectionLast)) && latestElectionSpan(simulation, service);
+    (about === 'election' || (!about && wasElectionLast)) &&
+    latestElectionSpan(simulation, service);
   if (election) return subject([], [election], 'elections', 'defeats');
   const asked = (about === 'election' ? [] : (about ?? recentRequestIds(simulation, service)))
     .slice(-MAX_EXPLAINED)
@@ -176,7 +181,10 @@ export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject 
     asked.findLast((request) => isAnomaly(judge.outcome(request))) ??
     asked.findLast((request) => judge.outcome(request) === 'agreed');
   const all = [...asked, ...(blamed ? evidenceFor(simulation, judge, blamed) : [])];
-  const requests = [...new Map(all.map((request) => [request.id, request])).values()].slice(0, MAX_EXPLAINED);
+  const requests = [...new Map(all.map((request) => [request.id, request])).values()].slice(
+    0,
+    MAX_EXPLAINED,
+  );
   return subject(
     requests,
     requests.flatMap((request) => spansToReplay(simulation, judge, request)),

@@ -83,7 +83,8 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
       const { causedBy } = messages.get(message.flight.id) ?? message;
       // Drop a message that is still in flight at the end of an earlier time span, because its fate
       // between the spans is unknown.
-      if (message.endedAt === Infinity && recording.simulation !== last) messages.delete(message.flight.id);
+      if (message.endedAt === Infinity && recording.simulation !== last)
+        messages.delete(message.flight.id);
       else messages.set(message.flight.id, { ...message, causedBy });
     }
   return {

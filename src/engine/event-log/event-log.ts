@@ -319,7 +319,10 @@ export class EventLog implements Observer {
     record: OperationRecord | undefined,
   ): EventLogEntry | null {
     const { entries, packedEntryKeys } = this;
-    const oldest = Math.max(0, packedEntryKeys.length - MERGE_SEARCH_LINES * this.world.services.length);
+    const oldest = Math.max(
+      0,
+      packedEntryKeys.length - MERGE_SEARCH_LINES * this.world.services.length,
+    );
     for (let i = packedEntryKeys.length - 1; i >= oldest; i--) {
       if (packedEntryKeys[i] !== topic) continue;
       const entry = entries[i]!;

@@ -116,10 +116,12 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   );
   const { resultOf } = resultsOf(simulation);
   const placeOf = (request: OperationRecord): QueuePlace => {
-    if (latest.get(request.client) === request && (!request.outcome || isUnanswered(request))) return 'retrying';
+    if (latest.get(request.client) === request && (!request.outcome || isUnanswered(request)))
+      return 'retrying';
     if (request.outcome === null) return 'waiting';
     if (request.outcome === 'failed') return request.why === 'breaker-open' ? 'breaker' : 'refused';
-    if (request.outcome !== 'unknown') return resultOf(request) === 'stale' ? 'stale' : request.outcome;
+    if (request.outcome !== 'unknown')
+      return resultOf(request) === 'stale' ? 'stale' : request.outcome;
     const inquiry = flows?.inquiry(request.id);
     return inquiry ? (inquiry.outcome === null ? 'pending' : 'late') : 'timedOut';
   };

@@ -73,7 +73,8 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
     replicas.get(entry)!.slot;
   const sent = messages.filter(({ from }) => from === coordinator);
   const decidedAt =
-    sent.find((message) => message.to < 0 || (isReply(message) && message.to !== coordinator))?.sentAt ?? Infinity;
+    sent.find((message) => message.to < 0 || (isReply(message) && message.to !== coordinator))
+      ?.sentAt ?? Infinity;
   const outgoing = sent.filter((message) => message.to >= 0 && !isReply(message));
   const lastRound = outgoing.findLast(({ sentAt }) => sentAt < decidedAt)?.kind;
   const questions = outgoing.filter(({ sentAt }) => sentAt < decidedAt);

@@ -97,7 +97,9 @@ export function spreadOf(source: MechanismSource, mechanism: SpreadMechanism): S
       )
     : heldIn(simulation);
   const since = write
-    ? select(source, { key, operation: 'write' }).filter((other) => other.invokedAt >= write.invokedAt)
+    ? select(source, { key, operation: 'write' }).filter(
+        (other) => other.invokedAt >= write.invokedAt,
+      )
     : [];
   return {
     view: 'spread',

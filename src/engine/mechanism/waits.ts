@@ -57,7 +57,9 @@ export function waitsOf(
   const regions = new Map(scenario.hosts.map(({ id }) => [id, regionOf(simulation, id)]));
   const placeOf = (request: OperationRecord) => regions.get(hostOf(simulation, request))!;
   const asking = new Set(requests.map(placeOf));
-  const places = [...new Set(regions.values())].filter((region) => asking.has(region)).slice(0, MAX_ROWS);
+  const places = [...new Set(regions.values())]
+    .filter((region) => asking.has(region))
+    .slice(0, MAX_ROWS);
   const partition = latestPartitionOf(simulation);
   // Also count a cut that leaves a detour. It causes no partition, but may still change the waiting
   // times.
@@ -68,7 +70,9 @@ export function waitsOf(
   const periodOf = (request: OperationRecord) => {
     if (request.invokedAt >= repairedAt) return 'repaired';
     // A request that was in flight at the cut and then failed counts towards the period of the cut.
-    return (isUnanswered(request) ? request.finishedAt : request.invokedAt) >= cutAt ? 'cut' : 'whole';
+    return (isUnanswered(request) ? request.finishedAt : request.invokedAt) >= cutAt
+      ? 'cut'
+      : 'whole';
   };
   const begun = (['whole', 'cut', 'repaired'] as const).filter(
     (_, at) => [0, cutAt, repairedAt][at]! <= now,

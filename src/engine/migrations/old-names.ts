@@ -8,7 +8,10 @@ import type { Renames } from './rename.ts';
 
 type Fields = NonNullable<Renames['fields']>;
 
-const eachItem = (fields: Fields, to?: string): Renames => ({ each: { fields }, ...(to && { to }) });
+const eachItem = (fields: Fields, to?: string): Renames => ({
+  each: { fields },
+  ...(to && { to }),
+});
 const value = (old: string, to: string): Renames => ({
   text: (text) => (text === old ? to : text),
 });
@@ -133,7 +136,12 @@ export const LESSON: Renames = {
       bet: {
         fields: {
           ask: 'question',
-          options: eachItem({ if: conditions, say: 'label', reply: 'feedback', why: 'explanation' }),
+          options: eachItem({
+            if: conditions,
+            say: 'label',
+            reply: 'feedback',
+            why: 'explanation',
+          }),
         },
       },
       exercise: {

@@ -151,7 +151,9 @@ export class FibreNetwork implements Network {
     // Scan all messages in flight: cuts are too rare to justify an index by link.
     for (const transit of flying) {
       if (transit?.status !== 'flying') continue;
-      const leg = transit.route.find((candidate) => candidate.fibre === fibre && now < candidate.exit);
+      const leg = transit.route.find(
+        (candidate) => candidate.fibre === fibre && now < candidate.exit,
+      );
       if (!leg) continue;
       if (leg.enter <= now) transit.doom = deathOn(leg, now, 'cut');
       else this.predictDrop(transit, now, draws);

@@ -128,7 +128,9 @@ function find(reading: Reading, run: Simulation): Found[] {
         .map((request) => ofOperation(request, 'unanswered'));
     case 'stored':
       return (
-        storedAt(run, measured)?.map((stored) => ofAccount(stored.service, stored.key, stored.value)) ?? []
+        storedAt(run, measured)?.map((stored) =>
+          ofAccount(stored.service, stored.key, stored.value),
+        ) ?? []
       );
     case 'moneyCreated':
       return unbalanced(run);

@@ -20,7 +20,9 @@ export const paidBy = ({ op }: OperationRecord): number =>
   op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
 const changeBy = (record: OperationRecord): number =>
-  record.op.f === 'update' && record.op.change.kind === 'add' ? amountOf(record.op.change) : -paidBy(record);
+  record.op.f === 'update' && record.op.change.kind === 'add'
+    ? amountOf(record.op.change)
+    : -paidBy(record);
 
 /**
  * Returns the rupees that `client` had debited from a wallet, or null if the history is ambiguous.

@@ -343,7 +343,9 @@ export const MEASURES: {
       if (!flows) return isServed(record) ? record.finishedAt : 0;
       return Math.max(0, ...flows.way(record.id).map(({ answer }) => answer?.at ?? 0));
     };
-    const ended = selectOperations(run, filter).filter((record) => !isOpen(record) && endOf(record) > 0);
+    const ended = selectOperations(run, filter).filter(
+      (record) => !isOpen(record) && endOf(record) > 0,
+    );
     const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
     if (!last) return result(null);
     return result(msSince(run, filter.since ?? last.invokedAt, endOf(last)), [last]);

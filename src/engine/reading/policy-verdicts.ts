@@ -53,7 +53,9 @@ export const countOscillations = (changes: readonly PolicyChange[]): number =>
 const failuresAt = (run: Simulation, service: string, replica: number): Micros[] =>
   run.history
     .filter((request) => request.replica === replica && request.service === service)
-    .filter((request) => request.outcome !== null && !isServed(request) && request.why !== 'replica-down')
+    .filter(
+      (request) => request.outcome !== null && !isServed(request) && request.why !== 'replica-down',
+    )
     .map(({ invokedAt }) => invokedAt);
 
 function outagesOf(failures: readonly Micros[]): { from: Micros; to: Micros }[] {

@@ -35,7 +35,10 @@ const OF_OUTCOME = {
  * A cache of each simulation's results at its current time. A view asks for them many times, and
  * finding the lost writes can take a pass over the history.
  */
-const cachedResults = new WeakMap<Simulation, { moment: string; results: ReturnType<typeof resultsNow> }>();
+const cachedResults = new WeakMap<
+  Simulation,
+  { moment: string; results: ReturnType<typeof resultsNow> }
+>();
 
 /**
  * Returns functions that classify and count requests by result. They are valid until the simulation
@@ -73,7 +76,9 @@ type Counted = Exclude<RequestResult, 'ok' | 'declined'>;
  */
 export function resultsCountedBy(reading: Reading): readonly Counted[] {
   if ('op' in reading) {
-    const parts = reading.of.map((operand) => (typeof operand === 'number' ? [] : resultsCountedBy(operand)));
+    const parts = reading.of.map((operand) =>
+      typeof operand === 'number' ? [] : resultsCountedBy(operand),
+    );
     return reading.op === 'plus' && parts.every(({ length }) => length > 0)
       ? [...new Set(parts.flat())]
       : [];
@@ -101,7 +106,8 @@ const OF_MEASURE: Partial<Record<string, readonly Counted[]>> = {
 
 function partOf(reading: Operand, result: Counted): Operand {
   if (typeof reading === 'number' || !resultsCountedBy(reading).includes(result)) return 0;
-  if ('op' in reading) return { op: 'plus', of: reading.of.map((operand) => partOf(operand, result)) };
+  if ('op' in reading)
+    return { op: 'plus', of: reading.of.map((operand) => partOf(operand, result)) };
   if (reading.measure === 'lostWrites')
     return { ...reading, measure: result === 'lost' ? 'erased' : 'atRisk' };
   if (reading.measure !== 'unanswered') return reading;

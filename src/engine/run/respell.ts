@@ -87,7 +87,9 @@ function respelledAct(act: UnknownFields, references: References): UnknownFields
     act['fields'],
     matcher(known.map((field) => field.name)),
     (value, field) => {
-      const [is, ...others] = new Set(known.flatMap((candidate) => (candidate.name === field ? [candidate.is] : [])));
+      const [is, ...others] = new Set(
+        known.flatMap((candidate) => (candidate.name === field ? [candidate.is] : [])),
+      );
       if (is === undefined || is === 'text' || others.length > 0) return value;
       return is === 'key' ? withReferences(value, references, 'key') : respelled(v.number(), value);
     },
@@ -128,7 +130,8 @@ const respelledSettings = (
  * Converts a hand-typed scenario to canonical spelling and fills in its defaults, without validating it. `data` must
  * not nest deeper than `LIMITS.depth`.
  */
-export const respelledScenario = (data: unknown): unknown => normaliseScenario(migratedScenario(data));
+export const respelledScenario = (data: unknown): unknown =>
+  normaliseScenario(migratedScenario(data));
 
 function normaliseScenario(data: unknown): unknown {
   const shaped = respelled(scenarioSchema, data);

@@ -53,7 +53,8 @@ const OTHER_SEEDS = { usual: 4, withRandomLoss: 12 };
 const AFTERMATH: Micros = 6_000_000;
 
 const isRandomLoss = (intervention: Intervention): boolean =>
-  intervention.kind === 'storm' || (intervention.kind === 'set' && intervention.path.endsWith('.loss'));
+  intervention.kind === 'storm' ||
+  (intervention.kind === 'set' && intervention.path.endsWith('.loss'));
 
 function interventionsOf(run: Run): Intervention[] {
   const scenario = resolveScenario(run);

@@ -40,7 +40,8 @@ export function safeguardChanges(
   id: SafeguardId,
   isOn: boolean,
 ): Changes | null {
-  const stateIn = (candidate: Run) => safeguardsOfRun(candidate, scope).find((state) => state.id === id);
+  const stateIn = (candidate: Run) =>
+    safeguardsOfRun(candidate, scope).find((state) => state.id === id);
   const now = stateIn(run);
   if (!now) return null;
   if (now.isOn === isOn) return [];
@@ -62,4 +63,7 @@ export const withSafeguards = (
   ids: readonly SafeguardId[],
   isOn: boolean,
 ): Run =>
-  ids.reduce((before, id) => applyChanges(before, safeguardChanges(before, scope, id, isOn) ?? []), run);
+  ids.reduce(
+    (before, id) => applyChanges(before, safeguardChanges(before, scope, id, isOn) ?? []),
+    run,
+  );

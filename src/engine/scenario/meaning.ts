@@ -75,10 +75,18 @@ export function withoutStop(intervention: Intervention): Intervention {
  * Returns the intervention at `index` of a run, with the time and the host at which it actually
  * ran.
  */
-export function asPlayed(intervention: Intervention, index: number, { hits }: Resolution): Intervention {
+export function asPlayed(
+  intervention: Intervention,
+  index: number,
+  { hits }: Resolution,
+): Intervention {
   const hit = hits.find((candidate) => candidate.index === index);
   return hit
-    ? { ...intervention, at: hit.at, ...(hit.host !== undefined && 'host' in intervention && { host: hit.host }) }
+    ? {
+        ...intervention,
+        at: hit.at,
+        ...(hit.host !== undefined && 'host' in intervention && { host: hit.host }),
+      }
     : intervention;
 }
 

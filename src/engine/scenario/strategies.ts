@@ -33,13 +33,15 @@ export function settingsOfStrategy(
 export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
-    const [was, is] = [before, draft].map((one) => valueAt(one, `clients.${entry.client}.service`));
+    const [was, is] = [before, draft].map((scenario) =>
+      valueAt(scenario, `clients.${entry.client}.service`),
+    );
     const hosts = valueAt(draft, `services.${String(is)}.hosts`);
     return was !== is && Array.isArray(hosts) && !hosts.includes(entry.host);
   };
   // `draft` is not validated yet, so its timeline may not be an array.
   if (Array.isArray(draft.timeline))
-    draft.timeline = draft.timeline.filter((one) => !isStranded(one));
+    draft.timeline = draft.timeline.filter((entry) => !isStranded(entry));
 }
 
 function withoutStrategies(scenario: Scenario): Scenario {
@@ -80,8 +82,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Find which setting to report. Start after the last point at which the scenario was still valid, and take the
-    // first setting that produces this problem.
+    // Find which setting to report. Start after the last point at which the scenario was still
+    // valid, and take the first setting that produces this problem.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);

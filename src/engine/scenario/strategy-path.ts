@@ -1,2 +1,5 @@
-/** Path of the run setting that selects a strategy. It is not a field of the scenario. */
+/**
+ * The path of the run setting that selects a strategy (a named set of settings). It is not a field
+ * of the scenario.
+ */
 export const STRATEGY = 'strategy';

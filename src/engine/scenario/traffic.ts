@@ -1,6 +1,7 @@
 /**
- * The run setting `traffic`: background clients that use the phones' wallet. Links carry only the level's name, so a
- * released level must never change.
+ * Defines the levels of the run setting `traffic`, which adds background clients that use the same
+ * wallet as the user's clients. Share links store only the level's name, so a released level must
+ * never change.
  */
 import type { Crowd, Run } from './types.ts';
 
@@ -13,16 +14,23 @@ const LIGHT = {
   readShare: 1,
   gapMin: 800_000,
   gapMax: 1_200_000,
-  // Long enough for the four round trips of a conditional write.
+  // The deadline is long enough for the four round trips of a conditional write.
   deadline: 750_000,
-  // With these amounts the sides of a named partition have never spent the same, whoever pays first.
+  // These amounts are chosen so that the sides of a predefined partition never spend the same
+  // total, whichever side pays first.
   turns: { gap: 1_000_000, amounts: [11, 2, 3, 13, 15] },
 };
 
-/** Each level's balance outlasts the longest run that the page plays. */
+/**
+ * The background clients of each traffic level. Each level's balance is large enough for the
+ * longest run that the page plays.
+ */
 export const TRAFFIC_CROWDS = {
   light: LIGHT,
-  /** Light traffic whose balances can be checked by mental arithmetic. Its amounts also keep the sides apart. */
+  /**
+   * Light traffic with round amounts, so that balances can be checked by mental arithmetic. These
+   * amounts also give the sides of a partition different totals.
+   */
   round: {
     ...LIGHT,
     balance: 10_000,

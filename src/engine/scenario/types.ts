@@ -1,4 +1,7 @@
-/** The JSON types that define a run: its scenario, settings, seed and so on. Keep schema.ts in sync. */
+/**
+ * The JSON types that define a run: its scenario, settings, seed and so on. Keep the schemas in
+ * schema.ts in sync with them.
+ */
 import type { LatencySpec } from '../validation/latency.ts';
 import type { ConsistencyLevelName } from '../validation/level.ts';
 import type { InvariantName } from '../measure/invariants.ts';
@@ -11,7 +14,10 @@ import type { KeySettings } from './key-schema.ts';
 
 export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 
-/** Raised whenever the outcome of an existing run changes. See "Raising the revision" in ../README.md. */
+/**
+ * The engine's revision number, which is raised whenever the outcome of an existing run changes.
+ * See "Raising the revision" in ../README.md.
+ */
 export const ENGINE_REVISION = 12;
 
 /**
@@ -49,53 +55,70 @@ export interface Fibre {
   id: string;
   a: string;
   b: string;
-  /** One-way latency, by default the same in each direction. Routes are chosen by this latency alone. */
+  /**
+   * The one-way latency, which by default is the same in each direction. Routes are chosen by this
+   * latency alone.
+   */
   latency: LatencySpec;
-  /** Latency from b to a, if it differs from `latency`. */
+  /** The latency from `b` to `a`, if it differs from `latency`. */
   reverse?: LatencySpec;
-  /** Latency per message class, in both directions. Overrides `latency` and `reverse`. */
+  /** Latencies by message class, for both directions. They override `latency` and `reverse`. */
   classes?: ClassLatencies;
-  /** Probability (0..1) that a message entering the link is lost. See `Scenario.transport`. */
+  /**
+   * The probability (0 to 1) that a message entering the link is lost. See `Scenario.transport`.
+   */
   loss?: number;
   /**
-   * Probability (0..1) that a host-to-host message is duplicated, if its route starts with this link. Forwarded
-   * requests and their replies are exempt.
+   * The probability (0 to 1) that a message between hosts is duplicated, if its route starts with
+   * this link. Forwarded requests and their replies are never duplicated.
    */
   duplication?: number;
-  /** Bandwidth in bytes per second in each direction. Undefined means unlimited. */
+  /** The bandwidth in each direction, in bytes per second. If absent, it is unlimited. */
   capacity?: number;
-  /** Affects only how the map draws the link. Absent means a cable. */
+  /** The kind of link, which affects only how the map draws it. If absent, the link is a cable. */
   medium?: 'satellite';
 }
 
 export interface Host {
   id: string;
   site: string;
-  /** Latency of one disk sync (group commit). Default 0. */
+  /** The latency of one disk sync (a group commit). The default is 0. */
   disk?: LatencySpec;
-  /** Clock offset in microseconds. Affects the timestamps that coordinators assign. */
+  /**
+   * The offset of the host's clock, in microseconds. It affects the timestamps that coordinators
+   * assign.
+   */
   clockOffset?: Micros;
-  /** Microseconds that the host's clock and timers gain per true second. Negative means slow. */
+  /**
+   * How many microseconds the host's clock and timers gain per true second. A negative drift makes
+   * them slow.
+   */
   clockDrift?: number;
-  /** Processing time per input on this host. Overrides each service's `serviceMicros`. */
+  /** The processing time per input on this host. It overrides each service's `serviceMicros`. */
   serviceMicros?: Micros;
-  /** Maximum length of the host's input queue; further inputs are rejected with `overload`. Default 32. */
+  /**
+   * The maximum length of the host's input queue. Further inputs are rejected with `overload`. The
+   * default is 32.
+   */
   queue?: number;
   /** What the `queue` limit applies to: all `inputs` (default), or only client `requests`. */
   queueCounts?: 'inputs' | 'requests';
 }
 
-/** Protocol-specific settings are nested under the protocol's name. */
+/**
+ * The settings of one replicated service. Protocol-specific settings are nested under the
+ * protocol's name.
+ */
 export interface ServiceSettings extends ProtocolSettings {
   /** Selects the protocol and its preset. See protocol/modes.ts. */
   mode: Mode;
   /** Whether `--mode` and the UI's mode switch apply to this service. */
   switchable?: boolean;
   hosts: string[];
-  /** Processing time per input at each host. Undefined means 0, so inputs never queue. */
+  /** The processing time per input at each host. The default is 0, so that inputs never queue. */
   serviceMicros?: Micros;
   initial: Record<Key, number>;
-  /** Data types of keys that are not wallets, by key name or key prefix. */
+  /** The data types of the keys that are not wallets, by key name or key prefix. */
   keys?: Record<Key, KeySettings>;
   /** How clients poll for the status of a pending payment. If absent, they poll only when the user asks. */
   checks?: Checks;
@@ -109,14 +132,18 @@ export interface ServiceSettings extends ProtocolSettings {
   policy?: PolicySettings;
 }
 
-/** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
+/**
+ * The schedule on which a client polls for the status of a pending payment. A poll does not wait
+ * for the previous poll's reply.
+ */
 export interface Checks {
-  /** `first` is the delay before the first status poll, and `pause` is the delay between the first two polls. */
+  /** The delay before the first status poll. */
   first: Micros;
+  /** The delay between the first and the second status poll. */
   pause: Micros;
   /** The factor by which the pause between two status polls grows after each poll. */
   growth: number;
-  /** Maximum number of times that a client polls for the status of one pending payment. */
+  /** The maximum number of times that a client polls for the status of one pending payment. */
   maxChecks: number;
 }
 
@@ -129,7 +156,7 @@ export interface ClientSettings {
   service: string;
   /** The host that this client sends its requests to. */
   host: string;
-  /** One-way latency between the client and its host's site. */
+  /** The one-way latency between the client and its host's site. */
   access: LatencySpec;
   /** How long the client waits for a reply. */
   deadline: Micros;
@@ -137,45 +164,64 @@ export interface ClientSettings {
   onlyReads?: boolean;
   /** If true, this client's reads go to the leader even if the service normally reads locally. */
   linearizableReads?: boolean;
-  /** If true, a `move` changes only the host that it asks, as when a driver fails over. */
+  /**
+   * If true, a `move` intervention changes only the host that the client contacts, and not the
+   * client's site. This models a database driver that fails over.
+   */
   stationary?: boolean;
-  /** If true, it asks the nearest host on its side of any cut. Only `failsOver` takes notice of crashes. */
+  /**
+   * If true, the client contacts the nearest host on its own side of any cut. It does not avoid
+   * crashed hosts unless `failsOver` is set.
+   */
   routesAroundCuts?: boolean;
-  /** If true, it asks the nearest running host of its service while its own host is down. */
+  /**
+   * If true, the client contacts the nearest running host of its service while its own host is
+   * down.
+   */
   failsOver?: boolean;
   /** How many times to retry a failed operation before the deadline. */
   retries?: number;
-  /** Timeout after which an unanswered request is resent. If absent, only rejected requests are retried. */
+  /**
+   * The timeout after which an unanswered request is resent. If absent, only rejected requests are
+   * retried.
+   */
   retryAfter?: Micros;
   /** The key (wallet) that this client uses when the user operates it by hand. */
   key?: Key;
   workload?: Workload;
-  /** Makes this client read back another client's writes. Replaces `workload`. */
+  /** If set, this client reads back another client's writes instead of having a `workload`. */
   follows?: Follows;
 }
 
 export type ClientPlace = Pick<ClientSettings, 'site' | 'host' | 'routesAroundCuts'>;
 
-/** Makes a client read back each write made by `client`. `after` is the delay from ack to read. */
+/**
+ * Makes a client read back each write that `client` makes. `after` is the delay from the write's
+ * acknowledgement to the read.
+ */
 interface Follows {
   client: string;
   after: Micros;
 }
 
-/** Open-loop workload: requests are sent on a random schedule, regardless of replies. */
+/**
+ * An open-loop workload, in which requests are sent on a random schedule, regardless of replies.
+ */
 export interface Workload {
   kind: 'open-loop';
   gapMin: Micros;
   gapMax: Micros;
   start: Micros;
-  /** Time from `start` to the first operation. Undefined means a random time of up to `gapMax`. */
+  /**
+   * The time from `start` to the first operation. If absent, it is a random time of up to `gapMax`.
+   */
   phase?: Micros;
-  /** When the workload stops. Undefined means at the end of the run. */
+  /** When the workload stops. If absent, it continues to the end of the run. */
   end?: Micros;
   keys: Key[];
-  /** Integer weight of each key. Undefined means uniform. */
+  /** The integer weight with which each key is picked. If absent, all keys are equally likely. */
   weights?: number[];
-  /** Fraction of operations (0..1) that are reads; the rest are payments. */
+  /** The fraction (0 to 1) of operations that are reads. The rest are payments. */
   readShare: number;
   /** Each payment is a whole number of rupees, drawn uniformly from [payMin, payMax]. */
   payMin: number;
@@ -188,9 +234,12 @@ export interface Workload {
   removeShare?: number;
   /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   change?: 'pay' | 'add';
-  /** Payee addresses or address prefixes. Each write pays one of them through an interbank service. */
+  /**
+   * The addresses, or address prefixes, of the payees. Each write pays one payee through an
+   * interbank service.
+   */
   payees?: Key[];
-  /** Multiplies the request rate by `times` between `start` and `end`. */
+  /** A traffic spike, which multiplies the request rate by `times` between `start` and `end`. */
   rush?: { start: Micros; end: Micros; times: number };
 }
 
@@ -199,29 +248,32 @@ export interface Crowd {
   size: number;
   /** If true, background clients get the lowest indexes, so adding another client leaves their requests unchanged. */
   first?: boolean;
-  /** The service that the background clients use. Defaults to the scenario's first. */
+  /** The service that the background clients use. The default is the scenario's first service. */
   service?: string;
   /** The sites and coordinator hosts to spread clients over, round-robin. Defaults to the service's hosts. */
   at?: ClientPlace[];
-  /** Number of wallets. Defaults to one for every two clients. */
+  /** The number of wallets. The default is one wallet for every two clients. */
   keys?: number;
   /** The name of the first and most popular wallet, which may be one that other clients use. Defaults to `family-1`. */
   key?: Key;
   /**
-   * Makes the first client at each site a payer. Payers take turns, one payment every `gap`. The i-th always pays
-   * `amounts[i]`; the list repeats if it is too short.
+   * If set, the first client at each site becomes a payer. The payers take turns, with one payment
+   * every `gap`. Payer i always pays `amounts[i]`, and that list repeats if it is too short.
    */
   turns?: { gap: Micros; amounts: number[] };
-  /** Zipf exponent of wallet popularity. The default, 0, is uniform. */
+  /**
+   * The Zipf exponent of the wallets' popularity. The default, 0, makes all wallets equally
+   * popular.
+   */
   skew?: number;
-  /** Rupees in each wallet at the start. */
+  /** The initial balance of each wallet, in rupees. */
   balance: number;
   access: LatencySpec;
   deadline: Micros;
   gapMin: Micros;
   gapMax: Micros;
   start: Micros;
-  /** When the background clients stop. Undefined means at the end of the run. */
+  /** When the background clients stop. If absent, they continue to the end of the run. */
   end?: Micros;
   readShare: number;
   payMin: number;
@@ -236,7 +288,10 @@ export interface NamedCut {
   where?: number[];
   /** If true, no link is cut. Instead, messages from the first group to all other hosts are dropped. */
   oneWay?: boolean;
-  /** A group that lists its `sites` names only a side of exactly those, and may have no hosts. */
+  /**
+   * The sides of the partition. If a group lists `sites`, its name applies only to a side with
+   * exactly those sites, and the group may have no hosts.
+   */
   groups: { name: string; hosts: string[]; sites?: string[] }[];
 }
 
@@ -247,48 +302,57 @@ export interface Scenario {
   detectionDelay: Micros;
   /** How link loss is handled: `tcp` (default) resends the message, delaying later ones; `datagram` drops it. */
   transport?: 'tcp' | 'datagram';
-  /** From this time on, every message between hosts waits for a `release`, and no timer fires by itself. */
+  /**
+   * The time at which manual stepping begins. From then on, every message between hosts waits for a
+   * `release` intervention, and no timer fires by itself.
+   */
   manualFrom?: Micros;
   sites: Site[];
   fibres: Fibre[];
   /** Overrides the one-way latency between given sites. Other pairs use the latencies of their links. */
   paths?: PathLatency[];
-  /** Extra latency of every link between two regions, in microseconds. */
+  /** The extra latency of every link between two regions, in microseconds. */
   crossRegionDelay?: Micros;
   hosts: Host[];
   services: Record<string, ServiceSettings>;
   clients: ClientSettings[];
   crowd?: Crowd;
-  /** An waiting room for all clients, admitting `rate` requests per second. 0 or absent means no limit. */
+  /**
+   * A waiting room for all clients, which admits `rate` requests per second. If it is absent or the
+   * rate is 0, there is no limit.
+   */
   waitingRoom?: { rate: number };
   cuts: NamedCut[];
   /** Scripted faults and requests, of the same kinds as the user's interventions. */
   timeline: TimelineEntry[];
-  /** Invariants to check. Each lists the modes or strategies that guarantee it. */
+  /** The invariants to check. Each lists the modes or strategies that guarantee it. */
   invariants?: ScenarioInvariant[];
   /**
    * Named sets of setting overrides. A run's `strategy` setting selects one, which is applied before the run's mode.
    */
   strategies?: Record<string, Setting[]>;
   /**
-   * The service and key that the UI displays. Defaults to those of the first user-controlled client, or else to the
-   * first key.
+   * The service and key that the UI displays. The default is the service and key of the first
+   * user-controlled client, or else the scenario's first key.
    */
   shown?: ShownData;
   /**
-   * The system (demos, metrics and text) attached to this scenario. Either a built-in system's name or an inline
-   * definition. A scenario derived from another has `{ variantOf: original }` instead.
+   * The system (demos, metrics and text) that is attached to this scenario, as either a built-in
+   * system's name or an inline definition. A scenario that is derived from another has `{
+   * variantOf: original }` instead.
    */
   system?: string | Record<string, unknown>;
-  /** The user's own words on a whiteboard. The simulation never reads them. */
+  /**
+   * The custom labels that the user has entered on the whiteboard. The simulation never reads them.
+   */
   labels?: BoardLabels;
 }
 
 export interface BoardLabels {
   title?: string;
-  /** The names of clients, replicas and keys, by id. */
+  /** The display names of clients, replicas and keys, by id. */
   names?: Record<string, string>;
-  /** By key, the word that stands for each number. */
+  /** For each key, the word to display in place of each numeric value. */
   values?: Record<string, Record<string, string>>;
 }
 
@@ -317,23 +381,36 @@ export interface ScenarioInvariant {
 export type Intervention = PlainIntervention & { meant?: Meaning };
 
 /**
- * What the user meant by an intervention, beyond its machine and its time. A replay under other settings follows the
- * meaning. Where it cannot, the machine and the time stand.
+ * The symbolic target of an intervention: what the user intended, beyond its concrete host and
+ * time. A replay under other settings follows this intent. If that is impossible, the concrete host
+ * and time are used.
  */
 export interface Meaning {
-  /** A crash or a pause hits whichever host leads this service. */
+  /** The service whose current leader a crash or a pause should hit. */
   leaderOf?: string;
-  /** A restart or a resume goes to the host that an earlier fault hit: the n-th with `leaderOf`, counted from 0. */
+  /**
+   * Directs a restart or a resume to the host that an earlier fault hit. The value is that fault's
+   * 0-based index among the interventions that have `leaderOf`.
+   */
   follows?: number;
-  /** Who led when the fault was made. If another host leads in a replay, it hands over just before. */
+  /**
+   * The leader at the time when the user created the fault. If another host is the leader in a
+   * replay, leadership is transferred to this host just before the fault.
+   */
   ledBy?: { service: string; host: string };
-  /** It strikes when the payment that `client` made at `paidAt` reaches this stop. */
+  /**
+   * Makes the intervention strike when the payment that `client` made at `paidAt` reaches the point
+   * called `name`.
+   */
   stop?: { client: string; paidAt: Micros; name: PaymentStop };
 }
 
 /**
- * The stops of a payment: one replica has it, a second has it, its leader or coordinator knows that enough have it, and
- * the client has its answer.
+ * A point in a payment's progress:
+ * - `first`: one replica has the payment.
+ * - `second`: a second replica has it.
+ * - `committed`: the leader or coordinator knows that enough replicas have it.
+ * - `told`: the client has received its answer.
  */
 export type PaymentStop = 'first' | 'second' | 'committed' | 'told';
 
@@ -341,7 +418,10 @@ export type PlainIntervention =
   /** `where` is the cut's position on each link, in thousandths of its length from end `a`. Default 500. */
   | { kind: 'cut'; at: Micros; fibres: string[]; where?: number[] }
   | { kind: 'heal'; at: Micros; fibres: string[] }
-  /** Messages on their way survive their sender's crash, unless it `losesMessages`. */
+  /**
+   * Crashes a host. Messages that it has already sent are still delivered, unless `losesMessages`
+   * is set.
+   */
   | { kind: 'crash'; at: Micros; host: string; losesMessages?: true }
   | { kind: 'restart'; at: Micros; host: string }
   | { kind: 'invoke'; at: Micros; client: string; request: ClientRequest }
@@ -364,7 +444,10 @@ export type PlainIntervention =
    * limit.
    */
   | { kind: 'set'; at: Micros; path: string; value: number }
-  /** The links get 3 times the latency and 5% more loss. They also flap, losing messages while down. */
+  /**
+   * A storm gives the links 3 times their latency and 5% more loss. The links also flap, and lose
+   * messages while they are down.
+   */
   | { kind: 'storm'; at: Micros; fibres: string[]; duration: Micros }
   /** Moves a client to `host`, which becomes its coordinator. The client keeps its access latency and session. */
   | { kind: 'move'; at: Micros; client: string; host: string }
@@ -391,9 +474,12 @@ export type PlainIntervention =
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
   /** Fakes a reply: the client's next read returns `replyValue`. Without `replyValue`, the client's next request fails. */
   | { kind: 'answer'; at: Micros; client: string; replyValue?: number }
-  /** Fires a running timer of the host now, whatever its deadline. */
+  /** Fires one of the host's running timers immediately, whatever its deadline. */
   | { kind: 'timeout'; at: Micros; host: string; timer: string }
-  /** The client ends its open request with an unknown outcome, or sends it again under the same id. */
+  /**
+   * With `give-up`, the client ends its open request with an unknown outcome. With `resend`, it
+   * sends the request again under the same id.
+   */
   | { kind: 'give-up' | 'resend'; at: Micros; client: string }
   /**
    * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message has not
@@ -404,7 +490,7 @@ export type PlainIntervention =
       at: Micros;
       action: MessageAction;
       message: MessageName;
-      /** How long a `hold` lasts. Undefined means until released. */
+      /** How long a `hold` lasts. If absent, it lasts until the message is released. */
       duration?: Micros;
     };
 
@@ -422,13 +508,19 @@ export type MessageAction = 'drop' | 'double' | 'hold' | 'release';
  */
 export interface MessageName {
   class: MessageClass;
-  /** Sending and receiving host. Undefined means a request or reply between a client and its host. */
+  /**
+   * The sending and the receiving host. If absent, the message is a request or reply between a
+   * client and its host.
+   */
   between?: [from: string, to: string];
   /** True for a client request forwarded between hosts, or the reply to it. */
   relayed?: true;
   /** The operation that the message belongs to, if any: the client and its 0-based operation index. */
   serves?: { client: string; operation: number };
-  /** Index among matching in-flight messages, in send order. Default 0. */
+  /**
+   * The message's index among the matching messages in flight, in the order in which they were
+   * sent. The default is 0.
+   */
   nth?: number;
 }
 
@@ -451,14 +543,20 @@ export interface Run {
   engineRevision: number;
 }
 
-/** Requests belong to a window by when they were due. Without `until` it lasts to the end of the run. */
+/**
+ * A time window for statistics. A request belongs to the window if it was due to be sent within it.
+ * If `until` is absent, the window lasts to the end of the run.
+ */
 export interface NamedWindow {
   since: Micros;
   until?: Micros;
 }
 
 export interface ShownData extends ScenarioFocus {
-  /** The time that the figures cover, once it has begun. Defaults to that of the latest fault. */
+  /**
+   * The time window that the displayed statistics cover, once that window has begun. The default is
+   * the window of the latest fault.
+   */
   window?: NamedWindow;
 }
 

@@ -5,7 +5,7 @@ import type { KeySettings, ServiceSettings } from './types.ts';
 export type StoredValueKind = 'rupees' | ValueUnit | 'board' | 'list' | 'text';
 
 /** How each data type's values are displayed if the key has no unit. Other types are displayed as rupees. */
-const BARE: Readonly<Record<string, StoredValueKind>> = {
+const DEFAULT_VALUE_KINDS: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
   set: 'list',
@@ -26,5 +26,5 @@ export function keyGroupOf(
 
 export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key): StoredValueKind {
   const group = keyGroupOf(settings, key);
-  return group?.unit ?? BARE[group?.kind ?? ''] ?? 'rupees';
+  return group?.unit ?? DEFAULT_VALUE_KINDS[group?.kind ?? ''] ?? 'rupees';
 }

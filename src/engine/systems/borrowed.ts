@@ -13,7 +13,7 @@ const keyGroupsOf = (service: ServiceSettings | undefined): string =>
     .toSorted()
     .join();
 
-/** True if both scenarios have a service with the same id and the same key prefixes. */
+/** Returns true if both scenarios have a service with the same id and the same key prefixes. */
 const shareService = (a: Scenario, b: Scenario): boolean =>
   Object.entries(a.services).some(
     ([id, service]) => service.keys && keyGroupsOf(service) === keyGroupsOf(b.services[id]),
@@ -42,7 +42,7 @@ export function borrowedSystem(
   scenario: Scenario,
 ): (Carried & { readonly hasStory: boolean }) | undefined {
   const [known] = builtInSystems()
-    .filter((one) => shareService(one.scenario, scenario))
+    .filter((system) => shareService(system.scenario, scenario))
     .toSorted((a, b) => distance(a.scenario, scenario) - distance(b.scenario, scenario));
   if (!known) return undefined;
   const { name, strategies = {}, services } = known.scenario;

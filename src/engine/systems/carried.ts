@@ -1,4 +1,10 @@
-/** Embeds a system in its scenario's `system` field, so that share links, files and the editor preserve it. */
+/**
+ * Embeds a system (a scenario's demos, metrics and text) in its scenario's `system` field, so that
+ * share links, files and the editor preserve it.
+ *
+ * Editing the scenario can make parts of the system invalid. When the system is read back, those
+ * parts are dropped and reported, and the rest is kept.
+ */
 import type { Problem } from '../validation/problem.ts';
 import { isFields } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
@@ -49,7 +55,10 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
   return Array.isArray(data) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
 }
 
-/** Maximum rounds of dropping invalid items from a system. Dropping one item can make others invalid. */
+/**
+ * The maximum number of rounds of dropping invalid items from a system. Several rounds may be
+ * needed, because dropping one item can make others invalid.
+ */
 const ROUNDS = 8;
 
 export interface Carried {
@@ -75,7 +84,10 @@ export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   return typeof base === 'string' ? base : base.system;
 }
 
-/** The system of a run's scenario, without any parts that no longer fit the scenario after editing. */
+/**
+ * Returns the system of a run's scenario, without any parts that no longer fit the scenario after
+ * editing.
+ */
 export const systemOf = (scenario: Run['scenario']): Carried | undefined =>
   readCarriedSystem(scenario).carried;
 
@@ -83,7 +95,10 @@ export interface CarriedSystemReport {
   readonly carried: Carried | undefined;
   /** The first validation problem that caused all or part of the system to be dropped. */
   readonly problem: Problem | undefined;
-  /** Paths of the invalid parts dropped from the system. Empty if the whole system was rejected. */
+  /**
+   * The paths of the invalid parts that were dropped from the system. The list is empty if the
+   * whole system was rejected.
+   */
   readonly omitted: readonly string[];
 }
 
@@ -171,7 +186,7 @@ export function withRenamedInSystem(
     if (Array.isArray(data)) return data.map((item) => renamed(item, field));
     if (!isFields(data)) return data === from && fields.includes(field) ? to : data;
     return Object.fromEntries(
-      Object.entries(data).map(([name, one]) => [name, renamed(one, name)]),
+      Object.entries(data).map(([name, value]) => [name, renamed(value, name)]),
     );
   };
   const { system } = scenario;

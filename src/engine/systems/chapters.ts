@@ -1,4 +1,7 @@
-/** What a system's table holds: which demos are its rows, and which readings its columns. */
+/**
+ * Works out the results table of a system. Each chapter has its own table, whose rows are demos and
+ * whose columns are metrics ("readings").
+ */
 import { isMet, readingsIn } from '../reading/conditions.ts';
 import type { Condition, ReadingValues } from '../reading/conditions.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
@@ -19,7 +22,7 @@ export function viewOf(
   return own.find((view) => view.key === key) ?? own[0];
 }
 
-/** The columns of a table that belongs to no chapter. */
+/** Returns the columns of a results table that belongs to no chapter. */
 export const defaultColumns = (system: SystemRecord, view?: View): readonly ScoreboardRow[] =>
   view?.scoreboard ??
   system.scoreboard ??
@@ -27,7 +30,10 @@ export const defaultColumns = (system: SystemRecord, view?: View): readonly Scor
   system.grid?.cell.map((reading) => ({ reading })) ??
   [];
 
-/** The chapters that have demos. A system that lists none gets one for each scoreboard that its demos use. */
+/**
+ * Returns the chapters that have demos. If the system lists no chapters, a chapter is created for
+ * each scoreboard that its demos use.
+ */
 export function chaptersOf(system: SystemRecord): ChapterWithDemos[] {
   const { chapters = [], demos: tries = [], views = [] } = system;
   if (chapters.length > 0)
@@ -53,7 +59,9 @@ export const chapterOf = (
 ): ChapterWithDemos | undefined =>
   chaptersOf(system).find(({ demos }) => demos.some(({ id }) => id === demoId));
 
-/** The prediction that `demo` answers, with the text key of its question. */
+/**
+ * Returns the prediction question that `demo` answers, if any, with the text key of its wording.
+ */
 export function predictionAnsweredBy(
   system: SystemRecord,
   demo: Demo,
@@ -61,11 +69,14 @@ export function predictionAnsweredBy(
   const { prediction, predictions = [] } = system;
   const id = prediction?.demo ?? chaptersOf(system)[0]?.demos[0]?.id;
   if (prediction && id === demo.id) return { ...prediction, ask: 'prediction' };
-  const own = predictions.find((one) => one.demo === demo.id);
+  const own = predictions.find((candidate) => candidate.demo === demo.id);
   return own && { ...own, ask: `demo.${demo.id}.prediction` };
 }
 
-/** The demos on the way to the summary, in order. There is always one, if the system has any. */
+/**
+ * Returns the demos of the main story in order, without the optional demos in `further`. The first
+ * demo is always included.
+ */
 export function mainDemos(system: SystemRecord): Demo[] {
   const { chapters = [], demos = [] } = system.further ?? {};
   return chaptersOf(system).flatMap((chapter, part) =>
@@ -76,13 +87,16 @@ export function mainDemos(system: SystemRecord): Demo[] {
 }
 
 const conditionsOf = ({ must, goal }: ScoreboardRow): Condition[] =>
-  [must, goal].filter((one) => one !== undefined);
+  [must, goal].filter((condition) => condition !== undefined);
 
 export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] => [
   ...new Set(columns.flatMap((column) => [column.reading, ...readingsIn(conditionsOf(column))])),
 ];
 
-/** Which of a column's conditions fails, if any. A reading without a value fails none. */
+/**
+ * Returns which of a column's conditions fails, if any. A metric that has no value fails no
+ * condition.
+ */
 export function unmetCondition(
   column: ScoreboardRow,
   values: ReadingValues,
@@ -101,7 +115,10 @@ export const allColumns = ({
   ...views.flatMap((view) => view.scoreboard ?? []),
 ];
 
-/** An invariant is about the whole run, whichever table states it. */
+/**
+ * Returns the columns that have an invariant (`must`), from all of the system's tables. An
+ * invariant applies to the whole run, whichever table states it.
+ */
 export const invariantRowsOf = (system: SystemRecord): ScoreboardRow[] => [
   ...new Map(
     allColumns(system)

@@ -8,7 +8,9 @@ export const DEFAULT_CHOICE = 'default';
 /** A UI control that picks one of a few named sets of settings. */
 export interface Slider {
   readonly id: string;
-  /** Set if the steps are increasing amounts of one quantity. The control is then a range input. */
+  /**
+   * True if the steps are increasing amounts of one quantity. The control is then a range input.
+   */
   readonly ordered?: true;
   /** The slider's positions, each with the settings that it applies. */
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
@@ -16,9 +18,15 @@ export interface Slider {
 
 export interface ScoreboardRow {
   readonly reading: string;
-  /** An invariant. While it is false the value is marked, and no verdict is green. */
+  /**
+   * An invariant on the metric. While it is false, the value is highlighted, and no verdict is
+   * shown as a success.
+   */
   readonly must?: Condition;
-  /** What one would like, such as no refusals. While it is false the value is marked as the strategy's price. */
+  /**
+   * A desirable condition on the metric, such as no refusals. While it is false, the value is
+   * highlighted as a cost of the chosen strategy.
+   */
   readonly goal?: Condition;
   /** Further metrics to show in this row's details. */
   readonly related?: readonly string[];
@@ -26,10 +34,13 @@ export interface ScoreboardRow {
 
 /** A system's UI controls. Each `View` (a service and key to display) can override them. */
 interface ViewControls {
-  /** The modes or strategies that the user can pick; `default` means no strategy. If absent: CP, AP and Tunable. */
+  /**
+   * The modes or strategies that the user can pick, where `default` means no strategy. If absent,
+   * the choices are CP, AP and Tunable.
+   */
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
-  /** The table's columns where no chapter gives them, at most four. */
+  /** The columns of the results table, if no chapter defines them. There are at most four. */
   readonly scoreboard?: readonly ScoreboardRow[];
 }
 
@@ -42,30 +53,42 @@ export interface View extends ViewControls {
 
 export interface Controls extends ViewControls {
   readonly views?: readonly View[];
-  /** `columns` are the variants that free play offers. `cell` stands in for a missing scoreboard. */
+  /**
+   * A grid of strategies (`rows`) and variants (`columns`). The variants are offered when the user
+   * explores the system freely. `cell` lists the metrics to show if there is no scoreboard.
+   */
   readonly grid?: {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
-    /** The time at which a chosen variant opens. Default: the run's end. */
+    /**
+     * The time at which a run opens when the user chooses a variant. The default is the end of the
+     * run.
+     */
     readonly at?: Micros;
   };
 }
 
-/** A scoreboard row whose metric must stay 0. */
+/** Creates a scoreboard entry for a metric that must stay 0. */
 export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow => ({
   reading,
   must: [reading, 'is', 0],
   ...(related.length > 0 && { related }),
 });
 
-/** A column that counts something unwelcome which breaks no invariant. */
+/**
+ * Creates a scoreboard entry for a metric that should ideally be 0, but violates no invariant if it
+ * is not.
+ */
 export const ideallyZero = (reading: string): ScoreboardRow => ({
   reading,
   goal: [reading, 'is', 0],
 });
 
-/** A slider with two steps: `off`, which changes nothing, and `on`, which applies `settings`. */
+/**
+ * Creates a slider with two steps: `off`, which changes nothing, and `on`, which applies
+ * `settings`.
+ */
 export const toggle = (id: string, settings: readonly Setting[]): Slider => ({
   id,
   steps: [

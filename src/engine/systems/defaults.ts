@@ -6,7 +6,7 @@ import type { UnknownFields } from '../validation/spelling.ts';
 
 type Unit = Readings[string]['unit'];
 
-/** The measures that are not counts. */
+/** The default unit of each measure that is not a count. */
 const UNITS: readonly (readonly [Unit, readonly Measure[]])[] = [
   ['share', ['availability']],
   [
@@ -45,10 +45,16 @@ const UNITS: readonly (readonly [Unit, readonly Measure[]])[] = [
   ],
 ];
 
-/** Undefined for a product or a ratio, whose unit only the author knows. */
+/**
+ * Returns the default unit of a metric. Returns undefined for a product or a ratio, whose unit only
+ * the author knows.
+ */
 function unitOf({ measure, op, of }: UnknownFields): Unit | undefined {
   if (op === undefined)
-    return UNITS.find(([, measures]) => measures.some((one) => one === measure))?.[0] ?? 'count';
+    return (
+      UNITS.find(([, measures]) => measures.some((candidate) => candidate === measure))?.[0] ??
+      'count'
+    );
   const first: unknown = Array.isArray(of) && of.find(isFields);
   return op !== 'times' && op !== 'ratio' && isFields(first) ? unitOf(first) : undefined;
 }
@@ -64,6 +70,6 @@ export const withSystemDefaults = (system: UnknownFields): UnknownFields =>
       readings: fillEach(system['readings'], (reading) =>
         filled(reading, { unit: unitOf(reading) }),
       ),
-      demos: fillEach(system['demos'], (one) => filled(one, { from: '2 s' })),
+      demos: fillEach(system['demos'], (demo) => filled(demo, { from: '2 s' })),
     },
   );

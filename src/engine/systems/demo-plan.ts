@@ -1,6 +1,7 @@
 /**
- * Simulates a demo once to find when its steps fire. The result is an ordinary run with marked moments, so the page
- * can seek in it, and what it shows does not depend on the frame rate.
+ * Plans a demo (a scripted run of a system) by simulating it once, to find the times at which its
+ * steps fire. The result is an ordinary run, with a marked moment for each caption. The page can
+ * therefore seek in the demo, and what it shows does not depend on the frame rate.
  */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -24,38 +25,47 @@ import type { SystemText } from './text.ts';
 export interface DemoInput extends Pick<Run, 'scenario' | 'seed'> {
   readonly system: SystemRecord;
   readonly demo: Demo;
-  /** Tells which readings the captions quote. */
+  /** The system's text, which is used to find the metrics that the captions quote. */
   readonly text: SystemText;
 }
 
 export interface DemoMoment {
   readonly at: Micros;
-  /** Holds all the demo's interventions, later ones too. Moments share it unless a step changes the settings. */
+  /**
+   * The run to show, with all of the demo's interventions, including later ones. Moments share the
+   * same object unless a step changes the settings.
+   */
   readonly run: Run;
-  /** The keys of the step's caption, or of the ending's sentences. */
+  /** The text keys of the step's caption or, at the end of the demo, of the closing sentences. */
   readonly textKeys: readonly string[];
-  /** The readings that those sentences quote, and the table's. */
+  /** The values of the metrics that the captions quote or that the results table shows. */
   readonly values: Readonly<Record<string, number | null>>;
-  /** The playback speed that the demo asks for on the way here. */
+  /** The playback speed that the demo requests up to this moment, or null for the default speed. */
   readonly speed: number | null;
 }
 
 export interface DemoPlan {
   readonly steps: readonly DemoMoment[];
   readonly end: DemoMoment;
-  /** The index in the demo of a step whose conditions never held. The plan ends there. */
+  /**
+   * The index of a step whose conditions never became true, or null if all steps fired. The plan
+   * ends at that step.
+   */
   readonly missedStep: number | null;
 }
 
-/** How long a demo whose steps all have fixed times goes on after the last. */
+/** How long a demo continues after its last step, if all its steps have fixed times. */
 const TIMED_DEMO_TAIL = 5 * SECOND;
-/** Conditions are checked at intervals of this share of the time waited, within these bounds. */
+/**
+ * The interval at which a step's conditions are polled. It is the fraction `share` of the time
+ * waited so far, but between `least` and `most` microseconds.
+ */
 const POLL = { share: 0.02, least: 1000, most: 100_000 };
 
 interface DueCaption {
   readonly key: string;
   readonly notBefore: Micros;
-  /** The client whose request must be answered first. */
+  /** The client whose request must be answered before the caption is shown. */
   readonly client?: string;
 }
 
@@ -65,7 +75,10 @@ class DemoPlanner {
   private readonly moments: DemoMoment[] = [];
   private readonly due: DueCaption[] = [];
   private setup: Run;
-  /** Null until it is needed, so that several changes of settings cost one replay. */
+  /**
+   * The current simulation. It is null until it is needed, so that several changes of settings cost
+   * only one replay.
+   */
   private current: Simulation | null = null;
   private now: Micros;
   private speed: number | null = null;
@@ -120,7 +133,8 @@ class DemoPlanner {
 
   private get endingReadings(): string[] {
     const { system, demo, text } = this.input;
-    // The system's endings may quote other runs, which are costly, so skip them if one of the demo's always applies.
+    // Skip the metrics of the system's closing sentences if one of the demo's own always applies.
+    // Those metrics may need extra runs, which are costly.
     const fallback = demo.endings?.some((ending) => !ending.if) ? {} : system;
     const { options = [] } = predictionAnsweredBy(system, demo) ?? {};
     return [
@@ -136,7 +150,10 @@ class DemoPlanner {
     return Object.hasOwn(text, key) ? readingsInTemplate(text[key]!) : [];
   }
 
-  /** Returns false if the step's conditions never hold. */
+  /**
+   * Waits until a step is due, then performs its action and queues its caption. Returns false if
+   * the step's conditions never become true.
+   */
   private fire({ after = 0, wait = 0, when, action, caption, pause }: DemoStep): boolean {
     this.advance(Math.max(this.now + wait, this.input.demo.from + after));
     if (when && !this.waitFor(when)) return false;

@@ -6,7 +6,10 @@ import { runOf } from './runs.ts';
 import type { SetupResolver } from './setup-resolver.ts';
 import type { SystemRecord } from './system.ts';
 
-/** Checks that each option of a system's exercise gives a run. `variants` are those that can be played. */
+/**
+ * Checks that each option of a system's exercise produces a valid run. `variants` lists the
+ * variants that the page can play.
+ */
 export function* exerciseProblems(
   system: SystemRecord,
   resolver: SetupResolver,
@@ -19,9 +22,10 @@ export function* exerciseProblems(
   yield demos.length === 0 && fieldConflict('exercise', 'together', 'demos');
   yield among('reading', price, Object.keys(readings), 'exercise.price');
   yield* unique(idsOf(options), (i) => `exercise.options.${i}.id`);
-  for (const [i, one] of timeline.entries())
+  for (const [i, intervention] of timeline.entries())
     yield (
-      one.at > exercise.at && fieldConflict(`exercise.timeline.${i}.at`, 'above', 'exercise.at')
+      intervention.at > exercise.at &&
+      fieldConflict(`exercise.timeline.${i}.at`, 'above', 'exercise.at')
     );
   for (const [i, option] of options.entries()) {
     const path = `exercise.options.${i}`;

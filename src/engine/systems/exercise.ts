@@ -1,4 +1,7 @@
-/** The question with which a story ends. Each value of its one control is a run, judged by the same goal. */
+/**
+ * Runs the exercise that follows a system's demos. The exercise has a single control. Each option
+ * of that control gives a run (a trial), and all trials are judged against the same goal.
+ */
 import { MechanismReader } from '../mechanism/reader.ts';
 import type { MechanismSnapshot } from '../mechanism/reader.ts';
 import { SECOND } from '../model.ts';
@@ -16,7 +19,7 @@ import { readingsInTemplate } from './text.ts';
 
 export interface TrialInput extends Omit<DemoInput, 'demo'> {
   readonly option: ExerciseOption;
-  /** What the picture is of. */
+  /** The service and key that the exercise's view shows. */
   readonly focus: ScenarioFocus;
 }
 
@@ -25,7 +28,7 @@ export interface Trial {
   readonly scenario: Scenario;
   readonly at: Micros;
   readonly passes: boolean;
-  /** The readings that the goal, the price and the sentences name. */
+  /** The values of the metrics that the exercise's goal, cost (`price`) and texts refer to. */
   readonly values: Readonly<Record<string, number | null>>;
   readonly snapshot: MechanismSnapshot;
 }
@@ -37,7 +40,7 @@ export function measureTrial({ system, option, focus, text, ...base }: TrialInpu
   const run: Run = {
     ...setup,
     settings: [
-      ...setup.settings.filter(({ path }) => own.every((one) => one.path !== path)),
+      ...setup.settings.filter(({ path }) => own.every((setting) => setting.path !== path)),
       ...own,
     ],
     interventions: timeline.toSorted((a, b) => a.at - b.at),

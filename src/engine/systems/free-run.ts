@@ -1,4 +1,7 @@
-/** A demo's run as the user gets it: the same strategy, without the faults and requests that were scripted for it. */
+/**
+ * Builds the run that the user can explore after a demo. It has the demo's strategy, but not its
+ * scripted faults and requests.
+ */
 import { writtenScenario } from '../run/resolve.ts';
 import { oneWayCutBlock } from '../scenario/one-way.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
@@ -18,17 +21,26 @@ const FAULTS: readonly string[] = [
   'storm',
   'skew',
 ] satisfies Kinds;
-/** An operator's decisions are not among these, because they are the strategy. */
+/**
+ * The kinds of timeline entry that are switched off for free exploration. An operator's actions,
+ * such as a failover, stay on, because they are part of the strategy.
+ */
 const SCRIPTED = new Set([
   ...FAULTS,
   ...(['heal', 'unblock', 'release', 'restart', 'resume', 'invoke'] satisfies Kinds),
 ]);
-/** A run has room for few settings, so a longer script is switched off in a copy of the scenario. */
+/**
+ * The maximum number of settings that may be used to switch timeline entries off. A run can hold
+ * only a few settings, so a longer timeline is switched off in a copy of the scenario instead.
+ */
 const MOST_SETTINGS = 16;
 
 export interface FreeRun {
   readonly run: Run;
-  /** The demo's first fault, or else the scenario's first named cut, for the user to start. */
+  /**
+   * A fault that the user can trigger: the demo's first fault, or else the scenario's first named
+   * cut.
+   */
   readonly fault: Untimed<Intervention> | undefined;
 }
 
@@ -66,8 +78,8 @@ export function freeRunOf(
   if (held.length <= MOST_SETTINGS)
     return { run: { ...run, settings: [...run.settings, ...held] }, fault };
   const scenario = runOf(system, demo, base.seed).scenario as Scenario;
-  const timeline = scenario.timeline.map((one) =>
-    SCRIPTED.has(one.kind) ? { ...one, off: true } : one,
+  const timeline = scenario.timeline.map((entry) =>
+    SCRIPTED.has(entry.kind) ? { ...entry, off: true } : entry,
   );
   return {
     run: { ...run, scenario: { ...scenario, timeline, system: { variantOf: base.scenario } } },

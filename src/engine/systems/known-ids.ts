@@ -1,4 +1,4 @@
-/** The ids that a system may refer to, by kind of entity. */
+/** Collects the ids that a system may refer to, by kind of entity. */
 import { KINDS } from '../datatypes/index.ts';
 import { idsIn } from '../reading/schema.ts';
 import type { Scenario } from '../scenario/types.ts';

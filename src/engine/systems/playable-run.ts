@@ -31,7 +31,7 @@ export function playableRun(
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);
-  const mode = MODES.find((each) => each === ofMode?.value);
+  const mode = MODES.find((candidate) => candidate === ofMode?.value);
   return {
     ...whole,
     scenario: base.scenario,
@@ -40,7 +40,10 @@ export function playableRun(
   };
 }
 
-/** The run after a demo's action has changed its mode, strategy or settings. Other actions leave it as it is. */
+/**
+ * Returns the run after a demo's action has changed its mode, strategy or settings. Other actions
+ * leave the run unchanged.
+ */
 export function replayedWith(
   { scenario }: SystemRecord,
   demo: Demo,

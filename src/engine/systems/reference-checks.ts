@@ -1,11 +1,15 @@
-/** The small checks from which `references.ts` validates a system. */
+/** Small validation helpers that `references.ts` uses to check a system. */
 import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
 import type { Parsed } from '../validation/problem.ts';
 
+/**
+ * The results of a series of checks. Each result is a failure, or a falsy value if the check
+ * passed.
+ */
 export type Found = Generator<ValidationFailure | null | undefined | false>;
 
-/** Maximum number of valid ids to list in an error message. */
+/** The maximum number of valid ids to list in an error message. */
 const MOST_CHOICES = 40;
 
 export const listed = (ids: readonly string[]): string =>
@@ -16,9 +20,14 @@ export const among = (what: string, id: string | undefined, ids: readonly string
   !ids.includes(id) &&
   refused('unknown-reference', path, { what, id, choices: listed(ids) });
 
+/** Returns the failure with `path` prefixed to its own path. */
 export const below = (path: string, { problem }: ValidationFailure): ValidationFailure =>
   refused(problem.kind, [path, problem.path].filter(Boolean).join('.'), problem.parameters);
 
+/**
+ * Returns the failure in `found` with its path replaced by `path`, or a falsy value if `found` is
+ * not a failure.
+ */
 export const at = (path: string, found: Parsed<unknown> | null) =>
   found && !found.ok && refused(found.problem.kind, path, found.problem.parameters);
 

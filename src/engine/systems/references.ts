@@ -45,7 +45,7 @@ class ReferenceChecker {
 
   failures(): ValidationFailure[] {
     try {
-      return [...this.checkAll()].filter((one) => !!one);
+      return [...this.checkAll()].filter((failure) => !!failure);
     } catch (error) {
       if (!(error instanceof TooManySetups)) throw error;
       return [refused('too-large', '', { limit: SETUPS_MAX, of: 'setups' })];
@@ -58,8 +58,8 @@ class ReferenceChecker {
     if (!plain.ok) return yield below('scenario', plain);
     this.scenarios.push(plain.value);
     for (const strategy of Object.keys(scenario.strategies ?? {})) {
-      const one = this.resolve({ strategy });
-      if (one.ok) this.scenarios.push(one.value);
+      const resolved = this.resolve({ strategy });
+      if (resolved.ok) this.scenarios.push(resolved.value);
     }
     for (const [name, variant] of Object.entries(variants)) {
       const problem = this.checkVariant(name, variant);
@@ -137,7 +137,7 @@ class ReferenceChecker {
   private checkTextKey(key: string | undefined, path: string) {
     const keys = Object.values(this.system.text ?? {}).flatMap((text) => Object.keys(text));
     if (key === undefined || keys.includes(key)) return null;
-    const alike = keys.filter((one) => one.split('.')[0] === key.split('.')[0]);
+    const alike = keys.filter((candidate) => candidate.split('.')[0] === key.split('.')[0]);
     return among('text', key, [...new Set(alike.length > 0 ? alike : keys)], `${path}.caption`);
   }
 
@@ -164,8 +164,8 @@ class ReferenceChecker {
 
   private *checkEndings(endings: readonly Ending[] | undefined, path: string): Found {
     for (const [i, ending] of (endings ?? []).entries()) {
-      for (const [j, one] of (ending.if ?? []).entries())
-        yield this.checkCondition(one, `${path}.${i}.if.${j}`);
+      for (const [j, condition] of (ending.if ?? []).entries())
+        yield this.checkCondition(condition, `${path}.${i}.if.${j}`);
       yield this.checkTextKey(ending.caption, `${path}.${i}`);
     }
   }
@@ -237,13 +237,17 @@ class ReferenceChecker {
       const step = `${path}.${i}`;
       if (after < (steps[i - 1]?.after ?? 0))
         yield fieldConflict(`${step}.after`, 'below', `${path}.${i - 1}.after`);
-      for (const [j, one] of when.entries()) yield this.checkCondition(one, `${step}.when.${j}`);
+      for (const [j, condition] of when.entries())
+        yield this.checkCondition(condition, `${step}.when.${j}`);
       yield action && this.checkAction(action, state, `${step}.action`);
       yield this.checkTextKey(caption, step);
     }
   }
 
-  /** Only a claim can crash the leader at a polled moment. */
+  /**
+   * The variants that the page can play. A variant with `crashLeader` is excluded, because only the
+   * checker of claims (expected results) can crash the leader at a polled time.
+   */
   private get playableVariants(): string[] {
     return Object.entries(this.system.variants).flatMap(([id, { crashLeader }]) =>
       crashLeader ? [] : id,
@@ -290,8 +294,8 @@ class ReferenceChecker {
   private checkVariant(name: string, { only = {}, settings = [], crashLeader }: Variant) {
     const path = `variants.${name}`;
     const draft = JSON.parse(JSON.stringify(this.system.scenario)) as Scenario;
-    for (const [index, one] of settings.entries()) {
-      const found = assign(draft, one.path, one.value as Setting['value']);
+    for (const [index, setting] of settings.entries()) {
+      const found = assign(draft, setting.path, setting.value as Setting['value']);
       if (found) return at(`${path}.settings.${index}.path`, found);
     }
     const changed = parseChosen(draft);

@@ -26,7 +26,7 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
     ),
     clients: scenario.clients.filter(isKept),
     timeline: (timeline ?? scenario.timeline).filter(
-      (one) => !('client' in one && gone.has(one.client)),
+      (entry) => !('client' in entry && gone.has(entry.client)),
     ),
   };
 }

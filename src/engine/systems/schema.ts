@@ -1,4 +1,7 @@
-/** Schema and limits for system files. Validation never throws. Cross-references are checked in references.ts. */
+/**
+ * The schema and limits of system files. Validation never throws. Cross-references are checked in
+ * references.ts.
+ */
 import * as v from 'valibot';
 import {
   fieldsOf,
@@ -39,7 +42,7 @@ import { TOPICS } from './system.ts';
 import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
 import type { TrackSettings } from './track.ts';
 
-const MOST = {
+const MAX = {
   variants: 16,
   readings: 128,
   claims: 128,
@@ -100,7 +103,7 @@ const claim = fieldsOf<Claim>({
 const among = v.strictTuple([
   word,
   v.literal('in'),
-  listSchema(v.nullable(finite), MOST.conditions, 1),
+  listSchema(v.nullable(finite), MAX.conditions, 1),
 ]);
 const compared = v.strictTuple([
   word,
@@ -112,34 +115,37 @@ const condition: Of<Condition> = v.lazy((data) =>
 );
 
 const textKey = v.pipe(v.string(), v.minLength(1), v.maxLength(120));
-/** Rejects control characters, which a terminal would interpret, and bidirectional overrides. */
+/**
+ * Matches a line without control characters, which a terminal would interpret, and without
+ * bidirectional overrides.
+ */
 // oxlint-disable-next-line no-control-regex
 const LINE = /^[^\u0000-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]*$/;
 const sentences = optional(
   v.pipe(
-    v.record(textKey, v.pipe(v.string(), v.maxLength(MOST.text), v.regex(LINE, 'line'))),
-    v.maxEntries(MOST.texts),
+    v.record(textKey, v.pipe(v.string(), v.maxLength(MAX.text), v.regex(LINE, 'line'))),
+    v.maxEntries(MAX.texts),
   ),
 );
 
 const endings = optional(
   listSchema(
     fieldsOf<Ending>({
-      if: optional(listSchema(condition, MOST.conditions)),
+      if: optional(listSchema(condition, MAX.conditions)),
       caption: textKey,
       continues: yes,
     }),
-    MOST.endings,
+    MAX.endings,
   ),
 );
 
 const option = fieldsOf<Prediction['options'][number]>({
-  if: listSchema(condition, MOST.conditions, 1),
+  if: listSchema(condition, MAX.conditions, 1),
   caption: textKey,
 });
 const prediction = fieldsOf<Prediction>({
   demo: optional(word),
-  options: listSchema(option, MOST.options, 2),
+  options: listSchema(option, MAX.options, 2),
 });
 
 type PageAction = Exclude<Action, { kind: v.InferOutput<typeof interventions>['kind'] }>;
@@ -162,12 +168,12 @@ const action = v.variant('kind', [
   ...Object.values(pageActions),
 ] as v.VariantOptions<'kind'>) as v.GenericSchema as Of<Action>;
 
-/** A time up to `LIMITS.played`, the longest that the app plays a run. */
+/** The schema of a time up to `LIMITS.played`, which is the longest that the app plays a run. */
 const played = micros(0, LIMITS.played);
 const step = fieldsOf<DemoStep>({
   after: optional(played),
   wait: optional(played),
-  when: optional(listSchema(condition, MOST.conditions, 1)),
+  when: optional(listSchema(condition, MAX.conditions, 1)),
   action: optional(action),
   caption: optional(textKey),
   pause: yes,
@@ -184,7 +190,7 @@ const demoSchema = fieldsOf<Demo>({
   mechanism: optional(mechanismSchema),
   boards: mapIds,
   omit: mapIds,
-  steps: listSchema(step, MOST.steps, 1),
+  steps: listSchema(step, MAX.steps, 1),
   endings,
 });
 
@@ -194,8 +200,8 @@ const exerciseOption = fieldsOf<ExerciseOption>({
   settings: optional(listSchema(setting, LIMITS.settings)),
 });
 const exercise = fieldsOf<Exercise>({
-  options: listSchema(exerciseOption, MOST.trials, 2),
-  timeline: optional(listSchema(interventions, MOST.steps)),
+  options: listSchema(exerciseOption, MAX.trials, 2),
+  timeline: optional(listSchema(interventions, MAX.steps)),
   at: played,
   goal: condition,
   price: word,
@@ -206,11 +212,11 @@ const row = fieldsOf<ScoreboardRow>({
   reading: word,
   must: optional(condition),
   goal: optional(condition),
-  related: optional(listSchema(word, MOST.related)),
+  related: optional(listSchema(word, MAX.related)),
 });
 const chapter = fieldsOf<Chapter>({
   id: word,
-  columns: listSchema(row, MOST.columns, 1),
+  columns: listSchema(row, MAX.columns, 1),
   dashboard: yes,
 });
 const sliderStep = fieldsOf<Slider['steps'][number]>({
@@ -220,18 +226,18 @@ const sliderStep = fieldsOf<Slider['steps'][number]>({
 const slider = fieldsOf<Slider>({
   id: word,
   ordered: yes,
-  steps: listSchema(sliderStep, MOST.sliderSteps, 1),
+  steps: listSchema(sliderStep, MAX.sliderSteps, 1),
 });
 const ofView = {
-  choices: optional(listSchema(word, MOST.choices)),
-  sliders: optional(listSchema(slider, MOST.sliders)),
-  scoreboard: optional(listSchema(row, MOST.scoreboard)),
+  choices: optional(listSchema(word, MAX.choices)),
+  sliders: optional(listSchema(slider, MAX.sliders)),
+  scoreboard: optional(listSchema(row, MAX.scoreboard)),
 };
-const amounts = optional(listSchema(v.pipe(number(0, LIMITS.money), v.integer()), MOST.amounts, 1));
+const amounts = optional(listSchema(v.pipe(number(0, LIMITS.money), v.integer()), MAX.amounts, 1));
 const grid = fieldsOf<Required<Controls>['grid']>({
   rows: listSchema(word, LIMITS.strategies, 1),
-  columns: listSchema(word, MOST.variants, 1),
-  cell: listSchema(word, MOST.scoreboard, 1),
+  columns: listSchema(word, MAX.variants, 1),
+  cell: listSchema(word, MAX.scoreboard, 1),
   at: optional(time),
 });
 
@@ -253,39 +259,39 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   freePlay: yes,
   ...ofView,
   views: optional(
-    listSchema(fieldsOf<View>({ service: word, key, amounts, ...ofView }), MOST.views),
+    listSchema(fieldsOf<View>({ service: word, key, amounts, ...ofView }), MAX.views),
   ),
   clock: optional(
     fieldsOf<Required<SystemRecord>['clock']>({ hour: micros(1000, LIMITS.duration) }),
   ),
   track: optional(track),
-  chapters: optional(listSchema(chapter, MOST.chapters)),
+  chapters: optional(listSchema(chapter, MAX.chapters)),
   mechanism: optional(mechanismSchema),
   boards: mapIds,
   omit: mapIds,
-  demos: optional(listSchema(demoSchema, MOST.demos)),
+  demos: optional(listSchema(demoSchema, MAX.demos)),
   endings,
   prediction: optional(prediction),
   predictions: optional(
     listSchema(
-      fieldsOf<Required<Prediction>>({ demo: word, options: listSchema(option, MOST.options, 2) }),
-      MOST.demos,
+      fieldsOf<Required<Prediction>>({ demo: word, options: listSchema(option, MAX.options, 2) }),
+      MAX.demos,
     ),
   ),
   exercise: optional(exercise),
   further: optional(
     fieldsOf<Required<SystemRecord>['further']>({
-      chapters: optional(listSchema(word, MOST.demos)),
-      demos: optional(listSchema(word, MOST.demos)),
+      chapters: optional(listSchema(word, MAX.demos)),
+      demos: optional(listSchema(word, MAX.demos)),
     }),
   ),
   nextSystem: optional(word),
-  readings: optional(named(namedReading, MOST.readings), {}),
-  variants: optional(named(variant, MOST.variants), {}),
+  readings: optional(named(namedReading, MAX.readings), {}),
+  variants: optional(named(variant, MAX.variants), {}),
   grid: optional(grid),
   topic: optional(v.picklist(TOPICS)),
   preview: optional(fieldsOf<Setup>(setup)),
-  claims: optional(listSchema(claim, MOST.claims), []),
+  claims: optional(listSchema(claim, MAX.claims), []),
   text: optional(
     fieldsOf<Required<SystemRecord>['text']>({
       en: sentences,
@@ -295,7 +301,10 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   ),
 });
 
-/** True if the data looks like a system file rather than a scenario or a saved run. Does not validate. */
+/**
+ * Returns true if the data looks like a system file rather than a scenario or a saved run. Does not
+ * validate the data.
+ */
 export function isSystem(data: unknown): boolean {
   if (!isFields(data)) return false;
   const has = (field: string): boolean => matcher(Object.keys(data))(field) !== undefined;

@@ -8,7 +8,7 @@ import type { Run, Scenario } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
-/** Maximum number of distinct combinations of variant, mode and settings in one system. */
+/** The maximum number of distinct combinations of variant, mode and settings in one system. */
 export const SETUPS_MAX = 128;
 
 export class TooManySetups extends Error {}

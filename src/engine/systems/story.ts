@@ -1,3 +1,9 @@
+/**
+ * Defines a system's story: its demos (scripted runs with captions), the chapters that group them,
+ * the questions that the user is asked, and the closing sentences ("endings"). Also has helpers for
+ * writing them.
+ */
+
 import { allMet, readingsIn as readingsOfConditions } from '../reading/conditions.ts';
 import type { Condition } from '../reading/conditions.ts';
 import type { Mechanism } from '../mechanism/types.ts';
@@ -16,23 +22,32 @@ export type Action =
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
-  /** Adds a row to the table: the same run under `strategy`. */
+  /** Adds a row to the results table, for the same run under `strategy`. */
   | { readonly kind: 'compare'; readonly strategy: string }
   /** Sets the playback speed, in simulated seconds per real second, for the rest of the demo. */
   | { readonly kind: 'speed'; readonly factor: number };
 
 export interface DemoStep {
-  /** The least delay from the start of the demo. */
+  /** The minimum delay from the start of the demo. */
   readonly after?: Micros;
-  /** The least delay from the previous step. */
+  /** The minimum delay from the previous step. */
   readonly wait?: Micros;
-  /** The step fires at the first moment, after those delays, at which all these conditions hold. */
+  /**
+   * Conditions that must all hold before the step fires. They are checked only after the delays
+   * `after` and `wait` have passed.
+   */
   readonly when?: readonly Condition[];
-  /** What this demo step does. Absent if the step only narrates an event that the scenario itself schedules. */
+  /**
+   * What this demo step does. It is absent if the step only narrates an event that the scenario
+   * itself schedules.
+   */
   readonly action?: Action;
-  /** The key of the caption that is shown once this step has had its effect. */
+  /** The text key of the caption that is shown once this step has taken effect. */
   readonly caption?: string;
-  /** Stops here as at a captioned step, under the previous caption. Presenter view waits for a press. */
+  /**
+   * If true, the demo stops at this step as it would at a captioned step, but keeps the previous
+   * caption. In the presenter view, it waits for a key press or click.
+   */
   readonly pause?: true;
 }
 
@@ -47,7 +62,7 @@ export interface Ending {
 /** A demo that the app plays automatically, starting from a run with no user interventions. */
 export interface Demo {
   readonly id: string;
-  /** The chapter in whose table this demo is a row. Default: the first. */
+  /** The chapter whose results table has this demo as a row. The default is the first chapter. */
   readonly chapter?: string;
   readonly strategy?: string;
   readonly variant?: string;
@@ -57,47 +72,70 @@ export interface Demo {
   readonly view?: NonNullable<Scenario['shown']>;
   /** The host to highlight on the map during the demo. */
   readonly host?: string;
-  /** Replaces the system's `mechanism` during the demo. */
+  /** The view to show under the map during the demo. It replaces the system's `mechanism`. */
   readonly mechanism?: Mechanism;
-  /** Replaces the system's `boards` during the demo. */
+  /**
+   * The hosts or cities whose map labels show a value during the demo. This replaces the system's
+   * `boards`.
+   */
   readonly boards?: readonly string[];
-  /** Replaces the system's `omit` during the demo. */
+  /**
+   * The sites and links to hide from the map during the demo. This replaces the system's `omit`.
+   */
   readonly omit?: readonly string[];
   readonly steps: readonly DemoStep[];
   /** The demo's closing sentences. If none matches the run, the system's `endings` are used. */
   readonly endings?: readonly Ending[];
 }
 
-/** Demos that meet the same situation with different strategies, and so share a table. */
+/**
+ * A group of demos that apply different strategies to the same faults, and so share a results
+ * table.
+ */
 export interface Chapter {
   readonly id: string;
   readonly columns: readonly ScoreboardRow[];
-  /** Shows the two meters during its demos. */
+  /** If true, the page shows its two dashboard meters during this chapter's demos. */
   readonly dashboard?: true;
 }
 
-/** A question about how a demo ends, asked before the first demo. Its wording is the text `prediction`. */
+/**
+ * A multiple-choice question about how a demo will end, which is asked before the first demo. Its
+ * wording has the text key `prediction`.
+ */
 export interface Prediction {
-  /** The demo whose run answers it. Default: the first. */
+  /** The demo whose run answers the question. The default is the first demo. */
   readonly demo?: string;
-  /** An option is right if its conditions hold at the end of that demo. `caption` is its text key. */
+  /**
+   * The possible answers. An answer is correct if its conditions hold at the end of the demo.
+   * `caption` is the answer's text key.
+   */
   readonly options: readonly { readonly if: readonly Condition[]; readonly caption: string }[];
 }
 
-/** A value of an exercise's control. Its label is the text `exercise.option.ID`. */
+/** One option of an exercise's control. Its label has the text key `exercise.option.ID`. */
 export interface ExerciseOption extends Pick<Demo, 'id' | 'strategy' | 'variant'> {
   readonly settings?: readonly Setting[];
 }
 
-/** One question and one control. Its answer is the option that meets the goal at the least price. */
+/**
+ * An exercise with one question and one control. The correct answer is the option that meets `goal`
+ * with the lowest value of the metric `price`.
+ */
 export interface Exercise {
   readonly options: readonly ExerciseOption[];
-  /** What happens in every option's run, besides the scenario's own timeline. */
+  /**
+   * The interventions that happen in every option's run, in addition to the scenario's own
+   * timeline.
+   */
   readonly timeline?: readonly Intervention[];
-  /** When a run is judged and drawn, or as soon afterwards as no phone waits. */
+  /**
+   * The time at which each run is judged and drawn. If a user-controlled client is still waiting
+   * for a reply, the run continues until it no longer is.
+   */
   readonly at: Micros;
   readonly goal: Condition;
-  /** The reading that says what meeting the goal costs. */
+  /** The name of the metric that measures the cost of meeting the goal. */
   readonly price: string;
   readonly mechanism: Mechanism;
 }
@@ -105,28 +143,45 @@ export interface Exercise {
 export interface SystemStory {
   readonly exercise?: Exercise;
   readonly prediction?: Prediction;
-  /** Questions that are each asked just before their own demo, in the words of the text `demo.DEMO.prediction`. */
+  /**
+   * Questions that are each asked just before their own demo. The wording has the text key
+   * `demo.DEMO.prediction`.
+   */
   readonly predictions?: readonly Required<Prediction>[];
-  /** The ids of the chapters and demos that the story leaves out, and its summary offers. */
+  /**
+   * The ids of optional chapters and demos. They are skipped in the main story, and offered on its
+   * summary page.
+   */
   readonly further?: { readonly chapters?: readonly string[]; readonly demos?: readonly string[] };
-  /** The built-in system that the summary leads on to. */
+  /** The built-in system that the story's summary page suggests next. */
   readonly nextSystem?: string;
   readonly chapters?: readonly Chapter[];
-  /** The hosts or cities whose labels on the map show a value during a demo. The others show only their name. */
+  /**
+   * The hosts or cities whose labels on the map show a value during a demo. All other labels show
+   * only a name.
+   */
   readonly boards?: readonly string[];
   /** The sites and fibres that the map leaves out during a demo. They are still simulated. */
   readonly omit?: readonly string[];
-  /** Shows a fictional clock that starts at midnight and advances one hour per `hour` of simulated time. */
+  /**
+   * If set, the page shows a fictional clock that starts at midnight, and advances by one hour for
+   * every `hour` of simulated time.
+   */
   readonly clock?: { readonly hour: Micros };
   readonly demos?: readonly Demo[];
-  /** Closing sentences. The first whose conditions match is shown as the run's summary. */
+  /**
+   * The closing sentences. The first sentence whose conditions hold is shown as the run's summary.
+   */
   readonly endings?: readonly Ending[];
 }
 
-/** A captioned step that fires once all the conditions hold. */
+/** Creates a demo step that shows a caption once all the conditions hold. */
 export const on = (caption: string, ...when: Condition[]): DemoStep => ({ when, caption });
 
-/** The options are worded by the texts `prediction.1`, `prediction.2` and so on. */
+/**
+ * Creates a prediction question with one answer per list of conditions. The answers have the text
+ * keys `prediction.1`, `prediction.2` and so on.
+ */
 export const predict = (demo: string, ...options: Condition[][]): Prediction => ({
   demo,
   options: options.map((conditions, index) => ({
@@ -135,7 +190,10 @@ export const predict = (demo: string, ...options: Condition[][]): Prediction => 
   })),
 });
 
-/** The options are worded by the texts `demo.DEMO.prediction.1` and so on. */
+/**
+ * Creates a prediction question that is asked just before `demo`. The answers have the text keys
+ * `demo.DEMO.prediction.1` and so on.
+ */
 export const askBefore = (demo: string, ...options: Condition[][]): Required<Prediction> => ({
   demo,
   options: predict(demo, ...options).options.map((option) => ({
@@ -144,7 +202,7 @@ export const askBefore = (demo: string, ...options: Condition[][]): Required<Pre
   })),
 });
 
-/** Holds the last step back until `duration` after the demo's start. */
+/** Returns the steps with the last step delayed until `duration` after the demo's start. */
 export const lasting = (duration: Micros, steps: readonly DemoStep[]): DemoStep[] => [
   ...steps.slice(0, -1),
   { ...steps.at(-1), after: duration },
@@ -166,7 +224,10 @@ export function endingOf(
   return holding?.slice(0, last < 0 ? undefined : last + 1).map(({ caption }) => caption) ?? [];
 }
 
-/** The index of the one option that `values` bear out, or null if none or several do. */
+/**
+ * Returns the index of the answer whose conditions hold for `values`, or null unless there is
+ * exactly one such answer.
+ */
 export function rightOption(
   { options }: Prediction,
   values: Readonly<Record<string, number | null>>,

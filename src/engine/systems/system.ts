@@ -1,4 +1,7 @@
-/** Types for a system: a scenario plus expected results ("claims") that `npm run systems` checks. */
+/**
+ * The types of a system, which is a scenario modelled on a real service. A system also has expected
+ * results ("claims"), which `npm run systems` checks.
+ */
 import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
@@ -22,7 +25,10 @@ export interface Poll {
 export interface Variant {
   /** Restricts the scenario to the given services, and to their clients at the given sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
-  /** Overrides of the scenario's settings. The selected strategy is applied on top of them. */
+  /**
+   * Overrides of the scenario's settings. The selected strategy is applied on top of these
+   * overrides.
+   */
   readonly settings?: readonly {
     readonly path: string;
     readonly value: Setting['value'] | readonly string[];
@@ -38,7 +44,10 @@ export interface Variant {
   };
 }
 
-/** Selects a system's variant and strategy. Omit either to leave it unchanged. */
+/**
+ * Selects a variant and a strategy of a system. If either is omitted, the base scenario is not
+ * changed in that respect.
+ */
 export interface Setup {
   readonly variant?: string;
   readonly strategy?: string;
@@ -48,7 +57,7 @@ export interface Claim extends Setup {
   /** The id of this expected result, which is also the text key of its description. */
   readonly id: string;
   readonly reading: string;
-  /** When the metric is measured. Absent means at the end of the run. */
+  /** When the metric is measured. If absent, it is measured at the end of the run. */
   readonly at?: Micros | Poll;
   /**
    * The expected range of the metric. The mean over all runs must lie in it, and so must at least 97% of the individual
@@ -103,12 +112,15 @@ export interface SystemRecord extends SystemStory, Controls {
    * variants.
    */
   readonly freePlay?: true;
-  /** Files may carry it; nothing uses it. */
+  /** An unused field, which is accepted only because system files may contain it. */
   readonly preview?: Setup;
-  /** The view under the map. Absent means that the scenario decides. */
+  /** The view to show under the map. If absent, a view is chosen from the scenario. */
   readonly mechanism?: Mechanism;
   readonly track?: TrackSettings;
-  /** The system's text, by language. Absent for a built-in system, whose text `loadText` loads separately. */
+  /**
+   * The system's text, by language. It is absent for a built-in system, whose text `loadText` loads
+   * separately.
+   */
   readonly text?: Partial<Record<Language, SystemText>>;
 }
 

@@ -1,25 +1,36 @@
-/** A system's text templates. A placeholder `{name}` is replaced by the value of the metric `name`. */
+/**
+ * A language in which a system's text can be written. `hi-Latn` is Hinglish: Hindi in the Latin
+ * script.
+ */
 export type Language = 'en' | 'hi-Latn' | 'hi';
 
+/**
+ * A system's text templates, by key. A placeholder `{name}` is replaced by the value of the metric
+ * `name`.
+ */
 export type SystemText = Readonly<Record<string, string>>;
 
 /**
- * Matches `{metric}`; `{metric|one|other}`, which adds a singular or plural noun to the value; or `{metric|named}`, which
- * adds the names of the results that it counts.
+ * Matches a placeholder in a text template:
+ * - `{metric}` shows the metric's value.
+ * - `{metric|one|other}` adds a singular or plural noun to the value.
+ * - `{metric|named}` adds the names of the request results that the metric counts.
  */
 export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*)|\|(named))?\}/g;
 
 export const readingsInTemplate = (template: string): string[] =>
   [...template.matchAll(PLACEHOLDER)].map(([, name]) => name!);
 
-/** Fallback order for a missing translation. */
+/** The order in which other languages are tried if a translation is missing. */
 const FALLBACKS: readonly Language[] = ['en', 'hi-Latn', 'hi'];
 
-/** A system file's text in `language`. Missing sentences fall back to other languages. */
+/** Returns a system file's text in `language`. Missing sentences fall back to other languages. */
 export function textIn(
   texts: Partial<Record<Language, SystemText>> | undefined,
   language: Language,
 ): SystemText {
   const weakestFirst = [language, ...FALLBACKS].toReversed();
-  return Object.fromEntries(weakestFirst.flatMap((one) => Object.entries(texts?.[one] ?? {})));
+  return Object.fromEntries(
+    weakestFirst.flatMap((candidate) => Object.entries(texts?.[candidate] ?? {})),
+  );
 }

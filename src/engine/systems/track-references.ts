@@ -1,4 +1,4 @@
-/** Checks that the clients and sites of a system's track exist. */
+/** Checks that the clients and sites of a system's track (the route of a moving client) exist. */
 import type { Scenario } from '../scenario/types.ts';
 import { fieldConflict } from '../validation/checks.ts';
 import { among, idsOf, unique } from './reference-checks.ts';

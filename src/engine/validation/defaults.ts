@@ -1,11 +1,17 @@
-/** Helpers that fill in the omitted fields of unvalidated data. Anything misshapen is left for validation to refuse. */
+/**
+ * Helpers that fill in the omitted fields of unvalidated data. Data of the wrong shape is left
+ * unchanged, for validation to reject.
+ */
 import { isFields, isOverlong } from './spelling.ts';
 import type { UnknownFields } from './spelling.ts';
 
 const defined = (fields: UnknownFields): [string, unknown][] =>
   Object.entries(fields).filter(([, value]) => value !== undefined);
 
-/** Adds the `defaults` that `data` lacks, and replaces its `parts`. Undefined values are left out of both. */
+/**
+ * Returns `data` with the `defaults` that it lacks, and with the fields in `parts` replaced.
+ * Undefined values in `defaults` and `parts` are ignored.
+ */
 export const filled = (
   data: UnknownFields,
   defaults: UnknownFields,
@@ -20,7 +26,7 @@ type Fill = (item: UnknownFields) => UnknownFields;
 
 export const fillOne = (data: unknown, fill: Fill): unknown => (isFields(data) ? fill(data) : data);
 
-/** Fills each item of a list, or each value of a record. */
+/** Applies `fill` to each item of a list, or to each value of a record. */
 export function fillEach(data: unknown, fill: Fill): unknown {
   if (typeof data !== 'object' || data === null || isOverlong(data)) return data;
   if (Array.isArray(data)) return data.map((item) => fillOne(item, fill));

@@ -8,7 +8,10 @@ export const integer = (min: number, max: number) =>
   v.pipe(v.number(), v.integer('whole'), v.minValue(min), v.maxValue(max));
 
 const timeText = v.pipe(v.string(), v.regex(TIME_TEXT), v.transform(microsOf));
-/** A time: whole microseconds, or a string with a unit ("15 ms") that is converted to microseconds. */
+/**
+ * Creates the schema of a time, which is given in whole microseconds or as a string with a unit
+ * ("15 ms"). A string is converted to microseconds.
+ */
 export const micros = (min: number, max: number) => {
   const whole = v.pipe(
     v.number(),
@@ -19,13 +22,13 @@ export const micros = (min: number, max: number) => {
   return v.union([whole, v.pipe(timeText, whole)], 'time');
 };
 export const timer = micros(LIMITS.timerMin, LIMITS.timer);
-/** A timer interval, or 0 to disable the timer. */
+/** The schema of a timer interval, where 0 disables the timer. */
 export const timerOrOff = v.pipe(
   micros(0, LIMITS.timer),
   v.check((x) => x === 0 || x >= LIMITS.timerMin, `>=${LIMITS.timerMin} µs`),
 );
 
-/** The value of an intervention of kind `set`: a loss probability or a delay. */
+/** The schema of the value of a `set` intervention, which is a loss probability or a delay. */
 export const shareOrTime = v.union(
   [v.pipe(v.number(), v.finite('number')), v.pipe(timeText, v.number())],
   'time',
@@ -35,7 +38,10 @@ export const shareOrTime = v.union(
 // oxlint-disable-next-line no-control-regex
 const TITLE = /^(?!\s)(?!.*\s$)[^\u0000-\u001f\u007f-\u009f\u2028\u2029]{1,60}$/;
 export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
-/** An ASCII identifier, used to name services, strategies and things that data types define. */
+/**
+ * The schema of an ASCII identifier, which names services, strategies and things that data types
+ * define.
+ */
 export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
 /**
  * A name in any alphabet, without the separators `.` and `+`. Letters are given as code point ranges because JSON

@@ -5,7 +5,10 @@ import type { ValidationFailure } from './checks.ts';
 import { micros, number, listSchema } from './fields.ts';
 import { LIMITS } from './limits.ts';
 
-/** Latency distribution of one hop, in integer microseconds. A mixture picks its parts by `weight`. */
+/**
+ * The latency distribution of one hop, in whole microseconds. A mixture picks among its parts by
+ * `weight`.
+ */
 export type LatencySpec =
   | { kind: 'constant'; micros: Micros }
   | { kind: 'uniform'; min: Micros; max: Micros }
@@ -15,7 +18,7 @@ export type LatencySpec =
 
 const delay = micros(1, LIMITS.latency);
 
-/** A bare time is shorthand for a constant latency. */
+/** The schema of a bare time, which is shorthand for a constant latency. */
 const constant = v.pipe(
   delay,
   v.transform((micros): LatencySpec => ({ kind: 'constant', micros })),

@@ -17,11 +17,17 @@ export const LIMITS = {
   strategies: 16,
   /** Maximum number of rules in a service's adaptive consistency policy. */
   rules: 16,
-  /** Limits in microseconds: one day of simulated time, one minute of latency per hop, one hour per timer. */
+  /**
+   * The maximum simulated time (one day), latency per hop (one minute) and timer interval (one
+   * hour), in microseconds.
+   */
   duration: 86_400_000_000,
   latency: 60_000_000,
   timer: 3_600_000_000,
-  /** Shortest timer or gap between client requests, in microseconds. Less would flood the event queue. */
+  /**
+   * The shortest timer, and the shortest gap between client requests, in microseconds. A shorter
+   * time would flood the event queue.
+   */
   timerMin: 1_000,
   /** The simulated time, in microseconds, at which the page stops playing a run. */
   played: 600_000_000,

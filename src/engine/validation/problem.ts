@@ -1,4 +1,7 @@
-/** Validation problems, returned rather than thrown. Each has a kind and parameters; its text is in i18n/. */
+/**
+ * Validation problems, which are returned rather than thrown. Each has a kind and parameters, from
+ * which the UI builds a translated message.
+ */
 
 export type ProblemKind =
   | 'not-json'
@@ -26,7 +29,10 @@ export type ProblemKind =
   | 'not-served'
   /** A consistency level or replica count (`level`) exceeds the number of replicas (`of`). */
   | 'too-many-copies'
-  /** The `replicas` setting is `received`, which is no layout of the `places` within the limits `inPlace` and `inAll`. */
+  /**
+   * The `replicas` setting has the value `received`, which is not a valid layout. A layout gives a
+   * count for each of `places`, with at most `inPlace` replicas per place and `inAll` in total.
+   */
   | 'bad-layout'
   /** The `replicas` setting is given for a scenario that is not among `choices`. */
   | 'fixed-layout'
@@ -67,7 +73,7 @@ export type FieldConflictKind =
 
 export interface Problem {
   readonly kind: ProblemKind;
-  /** Dotted path of the offending field; '' is the root. */
+  /** The dotted path of the offending field. An empty string means the root. */
   readonly path: string;
   readonly parameters: Readonly<Record<string, string | number>>;
 }

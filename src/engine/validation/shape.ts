@@ -52,7 +52,10 @@ export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unkn
 const tooDeep = (path: string): ReturnType<typeof refused> =>
   refused('too-large', path, { limit: LIMITS.depth, of: 'levels' });
 
-/** Path of a container nested too deeply, or null. Iterative, because the input may be hostile. */
+/**
+ * Returns the path of a container that is nested too deeply, or null if there is none. Avoids
+ * recursion, because the input may be hostile.
+ */
 function firstTooDeep(data: unknown): string | null {
   const open: { value: unknown; depth: number; path: string }[] = [
     { value: data, depth: 0, path: '' },

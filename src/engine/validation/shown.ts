@@ -4,7 +4,10 @@ import { LIMITS } from './limits.ts';
 
 const moment = micros(0, LIMITS.duration);
 
-/** What a scenario or a lesson's step puts on screen. */
+/**
+ * The schema of the service, key and time window that a scenario or a lesson's step shows on
+ * screen.
+ */
 export const shownData = v.strictObject({
   service: id,
   key,

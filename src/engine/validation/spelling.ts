@@ -2,7 +2,10 @@
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
-/** A valibot schema, typed so that its nested schemas can be traversed. A `v.pipe` looks like its first schema. */
+/**
+ * A valibot schema, typed so that its nested schemas can be traversed. A `v.pipe` has the type of
+ * its first schema.
+ */
 export type Schema = v.GenericSchema &
   (
     | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
@@ -27,7 +30,7 @@ export const fieldsIn = (value: unknown): UnknownFields => (isFields(value) ? va
 
 const LONGEST = Math.max(LIMITS.timeline, LIMITS.sites * LIMITS.sites, LIMITS.hosts * LIMITS.hosts);
 
-/** True if `data` has more items than any list or record in a scenario may have. */
+/** Returns true if `data` has more items than any list or record in a scenario may have. */
 export const isOverlong = (data: object): boolean =>
   (Array.isArray(data) ? data : Object.keys(data)).length > LONGEST;
 
@@ -53,7 +56,10 @@ export function matcher<T>(choices: Iterable<T>): (text: string) => T | undefine
   };
 }
 
-/** Commas are rejected because "1,500" is ambiguous: 1.5 or 1500, depending on locale. */
+/**
+ * Matches a decimal number. Commas are rejected because "1,500" is ambiguous: it is 1.5 or 1500,
+ * depending on the locale.
+ */
 const NUMBER = /^[+-]?(\d+(\.\d+)?|\.\d+)(e[+-]?\d+)?$/;
 
 /** Corrects letter case, spacing and quoted numbers in `data` to fit the schema, where unambiguous. */
@@ -99,7 +105,10 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/** Maps field names and values. A field whose new name is taken keeps its old one, and so fails validation. */
+/**
+ * Maps an object's field names and values. A field whose new name is already taken keeps its old
+ * name, and so fails validation.
+ */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,

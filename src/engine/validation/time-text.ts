@@ -1,7 +1,10 @@
 /** Parses human-written times ("15 ms", "1,5 s", "2 min") into the engine's whole microseconds. */
 import type { Micros } from '../model.ts';
 
-/** Microseconds per unit. "µs" is listed twice: with the micro sign and with the look-alike Greek mu. */
+/**
+ * The number of microseconds in each unit. "µs" is listed twice: with the micro sign, and with the
+ * look-alike Greek mu.
+ */
 const MICROS_PER: Readonly<Record<string, Micros>> = {
   us: 1,
   µs: 1,
@@ -16,10 +19,13 @@ const MICROS_PER: Readonly<Record<string, Micros>> = {
 export const TIME_TEXT =
   /^\s*(-?(?:\d+(?:\.\d+)?|0,\d+|\d+,(?:\d{1,2}|\d{4,})))\s*(us|µs|μs|ms|s|min|h)\s*$/;
 
-/** Tolerance for floating-point error, so that 1.1 s gives exactly 1,100,000 microseconds. */
+/** The tolerance for floating-point error, so that 1.1 s gives exactly 1,100,000 microseconds. */
 const ROUNDING_TOLERANCE = 0.001;
 
-/** Parses a time into microseconds, or null if invalid. The result may be fractional, e.g. for "1.5 us". */
+/**
+ * Parses a time into microseconds. Returns null if the text is invalid. The result may be
+ * fractional, as for "1.5 us".
+ */
 export function microsOf(text: string): number | null {
   const [, number = '', unit = ''] = TIME_TEXT.exec(text) ?? [];
   if (unit === '') return null;

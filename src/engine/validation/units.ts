@@ -27,7 +27,10 @@ export function withUnits(given: v.GenericSchema, data: unknown): unknown {
       return (data as unknown[]).map((item) => withUnits(schema.item, item));
     case 'record':
       return Object.fromEntries(
-        Object.entries(data as object).map(([name, one]) => [name, withUnits(schema.value, one)]),
+        Object.entries(data as object).map(([name, value]) => [
+          name,
+          withUnits(schema.value, value),
+        ]),
       );
     case 'strict_object':
       return Object.fromEntries(
@@ -38,8 +41,9 @@ export function withUnits(given: v.GenericSchema, data: unknown): unknown {
     case 'variant': {
       const kind = isFields(data) && data[schema.key];
       const option = schema.options.find(
-        (one) =>
-          one.type === 'strict_object' && allowedLiterals(one.entries[schema.key]!).includes(kind),
+        (candidate) =>
+          candidate.type === 'strict_object' &&
+          allowedLiterals(candidate.entries[schema.key]!).includes(kind),
       );
       return option ? withUnits(option, data) : data;
     }

@@ -1,17 +1,27 @@
-/** Finds the faults that a layout escapes merely because it has other machines. Its outcome would win by luck. */
+/**
+ * Finds the faults that miss a layout (an arrangement of replicas) merely because it has different
+ * machines. In a comparison, such a layout would look better only by luck.
+ */
 import { spansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';
 import { absentFrom } from '../scenario/layout/absent.ts';
 import { rackLinkOf } from '../scenario/layout/maps.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
-/** The layout `lacks` the machine that a fault hit, or `adds` one that a fault between machines does not cover. */
+/**
+ * Why a fault missed a layout. Either the layout `lacks` the machine that the fault hit, or it
+ * `adds` a machine that a fault between pairs of machines does not cover.
+ */
 export interface EscapedFault {
   readonly why: 'lacks' | 'adds';
   readonly host: string;
 }
 
-/** Looks at the faults in force at some time after `since`. `seenHosts` are those of the layout on screen. */
+/**
+ * Returns the first fault that missed the simulated layout, among the faults that were active at
+ * some time after `since`. Returns null if there is none. `seenHosts` lists the hosts of the layout
+ * that is on screen.
+ */
 export function escapedFault(
   { scenario, played: run, now }: Pick<Simulation, 'scenario' | 'played' | 'now'>,
   since: Micros,
@@ -25,7 +35,8 @@ export function escapedFault(
     .map((span) => ({ ...span, ids: span.target.split(' ') }));
   for (const span of spans) {
     const isOfPairs = span.ids.length > 1;
-    // One cut or block has several targets, and still happens if any of them is left.
+    // Group the spans that belong to one cut or block. Such a fault has several targets, and still
+    // happens if the layout has any of them.
     const fault =
       isOfPairs || span.kind === 'cut'
         ? spans.filter((other) => other.kind === span.kind && other.since === span.since)

@@ -9,8 +9,9 @@ import type { Simulation } from '../simulation/simulation.ts';
 const isOfLeader = ({ meant }: Intervention): boolean => meant?.leaderOf !== undefined;
 
 /**
- * Ends the listed faults that a repair of all has left open, because they do nothing in this run: the layout lacks
- * their machine, or another fault hit it too. They would outlast the repair in a replay.
+ * Returns the repairs for the listed faults that "repair everything" has left open. Those faults
+ * have no effect in this run, because the layout lacks their machine or another fault hit the same
+ * machine. Without these repairs, they would still be active in a replay with other settings.
  */
 export function remainingRepairs({
   scenario,

@@ -1,4 +1,8 @@
-/** Replays variants of the user's run up to the playhead, and goes on from there when the playhead has moved. */
+/**
+ * Replays variants of the user's run up to the current playback time. Recent simulations are
+ * cached, so that when playback advances they continue from where they stopped instead of starting
+ * again. A replay is a generator that yields regularly, so it does not block its worker.
+ */
 import { NoTrace } from '../kernel/no-trace.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
@@ -8,15 +12,21 @@ import type { Simulation } from '../simulation/simulation.ts';
 import { earliestStartOf } from '../scenario/meaning.ts';
 import type { RunObserver } from '../kernel/ports.ts';
 
-/** What a task of replays yields: the share of its work that is done, and any row that it has just measured. */
+/**
+ * A progress report from a task that runs replays: the fraction of its work that is done, and any
+ * table row that it has just measured.
+ */
 export interface ReplayUpdate<Row> {
   readonly progress: number;
   readonly measured?: readonly [index: number, row: Row];
 }
 
-/** What a task notes of a replay while it runs. `simulation` returns the one that it watches. */
+/**
+ * Defines what a task records while a replay runs. The `simulation` argument of `create` returns
+ * the simulation that is being watched.
+ */
 export interface ReplayWatch<Seen> {
-  /** Set if what it measures comes from the observers of the event log. */
+  /** True if the measurements need the observers that feed the event log. */
   readonly needsChronicle?: true;
   create(simulation: () => Simulation): Seen & {
     readonly observer: RunObserver;
@@ -32,17 +42,33 @@ export interface Replay<Seen> {
   readonly seen: ReturnType<ReplayWatch<Seen>['create']>;
 }
 
-/** Every cell of the grid of R and W. */
-const MOST_KEPT = 25;
-/** Bounds the memory of the simulations that are kept. Past it, a run is replayed from its start. */
-const MOST_KEPT_OPERATIONS = 600_000;
+/**
+ * The maximum number of cached simulations. It is enough for every cell in the grid of read and
+ * write quorum sizes.
+ */
+const MAX_CACHED_REPLAYS = 25;
+/**
+ * The maximum total number of operations in the cached simulations, which bounds their memory. A
+ * run that does not fit is replayed from its start.
+ */
+const MAX_CACHED_OPERATIONS = 600_000;
 
-/** A replay yields after each step of this length, so that its worker can answer for a frame. */
+/**
+ * The simulated time after which a replay yields, so that its worker can answer requests for
+ * frames.
+ */
 export const REPLAY_STEP: Micros = 100_000;
-/** Outcomes are counted incrementally. Counted only at the end, those of a long run would hold up the frames. */
+/**
+ * The number of new operations after which the outcomes are counted again. Counting is incremental,
+ * because counting a long run only at its end would delay the frames.
+ */
 const OPERATIONS_BETWEEN_COUNTS = 2500;
 
-/** The interventions that `simulation` needs to become `run`. Null if it differs otherwise, or has passed one of them. */
+/**
+ * Returns the interventions that must be added to `simulation` to turn it into a simulation of
+ * `run`. Returns null if the runs differ in another way, or if the simulation is already past the
+ * start of a new intervention.
+ */
 export function interventionsToAdd(simulation: Simulation, run: Run): Intervention[] | null {
   const { length } = simulation.run.interventions;
   const isSame = isSameRun(simulation.run, {
@@ -53,7 +79,7 @@ export function interventionsToAdd(simulation: Simulation, run: Run): Interventi
   return canAdd ? run.interventions.slice(length) : null;
 }
 
-function started<Seen>(run: Run, watch: ReplayWatch<Seen>): Replay<Seen> {
+function startReplay<Seen>(run: Run, watch: ReplayWatch<Seen>): Replay<Seen> {
   const seen = watch.create(() => simulation);
   const simulation: Simulation = createSimulation(run, {
     chronicle: watch.needsChronicle ?? false,
@@ -64,17 +90,20 @@ function started<Seen>(run: Run, watch: ReplayWatch<Seen>): Replay<Seen> {
 }
 
 export class Replayer {
-  /** The most recently used first. */
+  /** The cached replays, the most recently used first. */
   private retained: Replay<unknown>[] = [];
 
-  /** Yields the share of the run that is done. Without `isRetained`, the simulation is not kept to go on from. */
+  /**
+   * Replays `run` up to `until`, and yields the fraction that is done. If `isRetained` is false,
+   * the simulation is not cached for later calls.
+   */
   *replay<Seen>(
     run: Run,
     until: Micros,
     watch: ReplayWatch<Seen>,
     isRetained = true,
   ): Generator<number, Replay<Seen>, undefined> {
-    const replay = isRetained ? this.resumed(run, until, watch) : started(run, watch);
+    const replay = isRetained ? this.resumed(run, until, watch) : startReplay(run, watch);
     const { simulation, seen } = replay;
     let counted = simulation.operations.length;
     while (simulation.now < until) {
@@ -93,24 +122,28 @@ export class Replayer {
   private resumed<Seen>(run: Run, until: Micros, watch: ReplayWatch<Seen>): Replay<Seen> {
     const replay =
       this.retained.find(
-        (one): one is Replay<Seen> =>
-          one.watch === watch &&
-          one.simulation.now <= until &&
-          interventionsToAdd(one.simulation, run) !== null,
-      ) ?? started(run, watch);
-    for (const one of interventionsToAdd(replay.simulation, run)!) replay.simulation.replay(one);
+        (candidate): candidate is Replay<Seen> =>
+          candidate.watch === watch &&
+          candidate.simulation.now <= until &&
+          interventionsToAdd(candidate.simulation, run) !== null,
+      ) ?? startReplay(run, watch);
+    for (const intervention of interventionsToAdd(replay.simulation, run)!)
+      replay.simulation.replay(intervention);
     let operations = 0;
     const others = this.retained
-      .filter((one) => one !== replay)
+      .filter((other) => other !== replay)
       .filter(
-        ({ simulation }) => (operations += simulation.operations.length) <= MOST_KEPT_OPERATIONS,
+        ({ simulation }) => (operations += simulation.operations.length) <= MAX_CACHED_OPERATIONS,
       );
-    this.retained = [replay, ...others].slice(0, MOST_KEPT);
+    this.retained = [replay, ...others].slice(0, MAX_CACHED_REPLAYS);
     return replay;
   }
 }
 
-/** Runs a replay within a task, which yields `update(share)` wherever the replay pauses. */
+/**
+ * Runs a replay inside another generator. Each time the replay pauses, this yields `update(share)`,
+ * where `share` is the fraction that is done.
+ */
 export function* during<Result, Update>(
   replay: Generator<number, Result, undefined>,
   update: (share: number) => Update,

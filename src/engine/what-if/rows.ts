@@ -1,4 +1,4 @@
-/** A table of replays: one row for each variant of the user's run. */
+/** Measures a table of replays, with one row for each variant of the user's run. */
 import type { Micros } from '../model.ts';
 import type { Run } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -19,7 +19,10 @@ export function* replayRows<Seen, Row>(
   }
 }
 
-/** Notes what `observe` gives just before each fault and repair, by the time at which that was played. */
+/**
+ * Creates a replay watcher that calls `observe` just before each fault and repair. The results are
+ * keyed by the time of the fault or repair.
+ */
 export const beforeFaults = <Seen>(
   observe: (simulation: Simulation) => Seen,
   countSoFar: (simulation: Simulation) => unknown,

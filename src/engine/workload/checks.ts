@@ -1,6 +1,7 @@
 /**
- * Clients that poll, with backoff, for the outcome of a pending write. If the service has no record of it, they cancel
- * it so that it cannot apply later. Polls may overlap and are not in the history.
+ * Simulated clients that poll, with backoff, for the outcome of a pending write. If the service has
+ * no record of the write, the client cancels it so that it cannot be applied later. Polls may
+ * overlap, and are not recorded in the history.
  */
 import { History } from '../history/recorder.ts';
 import type { ClientOut } from '../kernel/ports.ts';
@@ -35,22 +36,36 @@ export interface CheckSchedule {
 }
 
 export interface PollingPolicy {
-  /** When clients poll for the outcome of a write. If undefined, they poll only when the user tells them to. */
+  /**
+   * When clients poll for the outcome of a write. If undefined, they poll only when the user asks
+   * them to.
+   */
   readonly schedule: CheckSchedule | undefined;
-  /** True if the key's value records the id of each write, so that clients can poll for a write's outcome. */
+  /**
+   * Returns true if the key's value records the id of each write, so that clients can poll for a
+   * write's outcome.
+   */
   readonly recordsWriteIds: (key: Key) => boolean;
-  /** The outcome of write `id`, read from the key's value. Null if the write is unfinished or not recorded. */
+  /**
+   * Returns the outcome of write `id`, read from the key's value. Returns null if the write is
+   * unfinished or not recorded.
+   */
   readonly recordedOutcome: (
     key: Key,
     content: Content,
     id: OperationId,
     change: Change,
   ) => string | null;
-  /** Builds a change that stops write `id` from applying when it arrives. Null if it has already arrived. */
+  /**
+   * Builds a change that stops write `id` from being applied when it arrives. Returns null if the
+   * write has already arrived.
+   */
   readonly cancellationOf: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
-/** Polling state of a write whose outcome was unknown (shown as Pending). */
+/**
+ * The polling state of a write whose outcome was unknown. The page shows such a write as Pending.
+ */
 export interface Inquiry {
   readonly id: OperationId;
   /** The number of status polls sent so far. */
@@ -63,14 +78,17 @@ export interface Inquiry {
   readonly outcome: string | null;
 }
 
-/** Added to the client number in a status poll's operation id, so that poll ids cannot clash with other ids. */
+/**
+ * The offset that is added to the client number in a status poll's operation id, so that poll ids
+ * cannot clash with other ids.
+ */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
- * The most pending writes that a client polls at once. The newest have priority, and a reply can also resolve older
- * writes to the same key.
+ * The maximum number of pending writes that a client polls at once. The newest writes have
+ * priority, and a reply can also resolve older writes to the same key.
  */
-const AT_ONCE = 4;
+const MAX_POLLED_WRITES = 4;
 
 const idOf = (parent: OperationId, step: number): OperationId =>
   operationId(CHECKERS + clientOf(parent), STEPS * ordinalOf(parent) + step);
@@ -88,7 +106,7 @@ export class CheckingClients extends SimulatedClients {
 
   private readonly recentPollTimes: (readonly Micros[])[];
 
-  /** `original` is passed only by `clone`. */
+  /** Creates the clients. Only `clone` passes `original`, the instance to copy. */
   constructor(
     configs: readonly ClientConfig[],
     policies: readonly PollingPolicy[],
@@ -106,10 +124,13 @@ export class CheckingClients extends SimulatedClients {
   }
 
   inquiry(id: OperationId): Inquiry | undefined {
-    return this.unknownWritesByClient[clientOf(id)]?.findLast((one) => one.id === id);
+    return this.unknownWritesByClient[clientOf(id)]?.findLast((inquiry) => inquiry.id === id);
   }
 
-  /** The clients that polled for a payment's status in the last second. A client appears once per poll. */
+  /**
+   * Returns the clients that polled for a payment's status in the last second. A client appears
+   * once per poll.
+   */
   recentlyPollingClients(now: Micros): ClientId[] {
     return this.recentPollTimes.flatMap((times, client) => recent(times, now).map(() => client));
   }
@@ -151,9 +172,9 @@ export class CheckingClients extends SimulatedClients {
       ...this.unknownWritesByClient[client]!,
       { id, checks: 0, nextAt, pause: 0, seen: null, outcome: null },
     ];
-    const checking = all.filter((one) => one.nextAt !== null);
+    const checking = all.filter((inquiry) => inquiry.nextAt !== null);
     this.unknownWritesByClient[client] = all;
-    if (checking.length > AT_ONCE) this.replace({ ...checking[0]!, nextAt: null });
+    if (checking.length > MAX_POLLED_WRITES) this.replace({ ...checking[0]!, nextAt: null });
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 
@@ -196,7 +217,7 @@ export class CheckingClients extends SimulatedClients {
 
   /**
    * Resumes status polling for the client's newest unresolved write that is not being polled. A client polls at most
-   * `AT_ONCE` writes at a time.
+   * `MAX_POLLED_WRITES` writes at a time.
    */
   private resumePolling(
     now: Micros,
@@ -207,7 +228,7 @@ export class CheckingClients extends SimulatedClients {
     const pending = this.unknownWritesByClient[client]!.filter(
       ({ outcome: recordedOutcome }) => recordedOutcome === null,
     );
-    if (pending.filter(({ nextAt }) => nextAt !== null).length >= AT_ONCE) return;
+    if (pending.filter(({ nextAt }) => nextAt !== null).length >= MAX_POLLED_WRITES) return;
     const resting = pending.findLast(({ nextAt, checks }) => nextAt === null && checks < maxChecks);
     if (!resting) return;
     this.replace({ ...resting, nextAt: now + pause });

@@ -5,7 +5,7 @@ import type { OpenLoop } from './schedule.ts';
 
 /** A client's settings, with ids resolved to indexes. */
 export interface ClientConfig {
-  /** Index of the client's home site. */
+  /** The index of the client's home site. */
   readonly place: number;
   readonly service: string;
   /**
@@ -15,19 +15,22 @@ export interface ClientConfig {
   readonly slot: Slot;
   readonly replica: ReplicaId;
   /**
-   * For a client that routes around cuts or crashes: the replica that it asks, given each link's cut position or -1,
-   * and which replicas are up.
+   * Chooses the replica to contact, for a client that routes around cuts or crashes. `cuts` has
+   * each link's cut position, or -1 if the link is not cut. `isUp` reports whether a replica is
+   * running.
    */
   readonly nearest?: (
     cuts: readonly number[],
     isUp: (slot: Slot) => boolean,
   ) => Pick<ClientConfig, 'slot' | 'replica'>;
-  /** If true, `nearest` is asked again after each crash and restart. */
+  /** If true, `nearest` is called again after each crash and restart. */
   readonly failsOver?: true;
   readonly deadline: Micros;
-  /** Maximum number of retries of a definite failure before the deadline. */
+  /** The maximum number of retries of a definite failure before the deadline. */
   readonly retries: number;
-  /** Timeout after which an unanswered request is resent. Counts against `retries`. */
+  /**
+   * The timeout after which an unanswered request is resent. Each resend counts against `retries`.
+   */
   readonly retryAfter?: Micros;
   readonly retry?: RetryPolicy;
   readonly workload?: OpenLoop;

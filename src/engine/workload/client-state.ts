@@ -21,23 +21,19 @@ export interface OpenOperation {
   readonly op: Operation;
   readonly lastSeenContent: Content | undefined;
   /**
-   * When the current attempt times out. Automatic resends do not extend it. Infinity during a backoff or while the
-   * request is in the waiting room.
+   * When the current attempt times out. Automatic resends do not extend this deadline. It is
+   * Infinity during a backoff, and while the request is in the waiting room.
    */
   deadline: Micros;
-  /**
-   * `retryCount` counts the retries so far. `isInDoubt` is true if an earlier attempt with the same operation id may
-   * have taken effect.
-   */
+  /** The number of retries so far. */
   retryCount: number;
+  /** True if an earlier attempt with the same operation id may have taken effect. */
   isInDoubt: boolean;
-  /**
-   * `attempts` counts the requests sent in this `retryCount`; `refusedAttempts` counts those known to have been
-   * refused.
-   */
+  /** The number of requests that were sent in the current retry, including automatic resends. */
   attempts: number;
+  /** How many of `attempts` are known to have been refused. */
   refusedAttempts: number;
-  /** Time of the next attempt; Infinity means never. */
+  /** The time of the next attempt, or Infinity if there will be none. */
   nextAttemptAt: Micros;
 }
 
@@ -49,21 +45,28 @@ const NOTHING_SHOWN: ClientState['lastSeenContent'] = {};
 export interface ClientState {
   /** The sequence number of this client's next operation, whether from the user or the workload. */
   nextOrdinal: number;
-  /** Number of workload operations so far. `nextArrivalAt` is the time of the next one. */
+  /** The number of workload operations so far. */
   arrivalCount: number;
+  /** The time of the next workload operation. */
   nextArrivalAt: Micros;
-  /** Jepsen-style process number, replaced after each unknown outcome. */
+  /**
+   * The client's process number in the history. As in Jepsen, it is replaced after each unknown
+   * outcome.
+   */
   process: number;
   pendingOperation: OpenOperation | null;
   /** An operation that the client will retry under a new id once its backoff delay has passed, or null. */
   awaitingRetry: OpenOperation | null;
-  /** The client's current site and coordinator. Changed by a `move` intervention. */
+  /** The client's current site and coordinator. A `move` intervention changes them. */
   site: number;
   coordinator: Slot;
   replica: ReplicaId;
   /** For each key, the last structured value (such as a list) that this client saw. It is replaced, never mutated. */
   lastSeenContent: Readonly<Record<Key, Content>>;
-  /** The highest log position seen in any reply; null if the service has no session guarantees. */
+  /**
+   * The highest log position that the client has seen in any reply, or null if the service has no
+   * session guarantees.
+   */
   highestLogPosition: LogPosition | null;
 }
 
@@ -72,8 +75,8 @@ export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
 /**
- * Id of the timer that admits queued clients from the waiting room. It is scheduled as a timer of client 0, so the id
- * is large to avoid clashing with that client's own timers.
+ * The id of the timer that admits queued clients from the waiting room. It is scheduled as a timer
+ * of client 0, so the id is large to avoid clashing with that client's own timers.
  */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 

@@ -29,8 +29,8 @@ import { WaitingRoom } from './waiting-room.ts';
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 /**
- * Upper bound on the attempts in one round of retries. It keeps `retryCount * ATTEMPTS + attempt` unique, so that each
- * attempt gets its own random numbers.
+ * An upper bound on the attempts in one round of retries. It keeps `retryCount * ATTEMPTS +
+ * attempt` unique, so that each attempt gets its own random numbers.
  */
 const ATTEMPTS = 128;
 
@@ -41,12 +41,15 @@ export class SimulatedClients implements ClientPort {
   readonly waitingRoom: WaitingRoom<QueuedRequest>;
   /** Maps the operation id of each attempt at a retried request to the id of the first attempt. */
   readonly firstTries: ByOperation<OperationId>;
-  /** Number of workload requests skipped because their client was still retrying an earlier one. */
+  /**
+   * The number of workload requests that were skipped because their client was still retrying an
+   * earlier request.
+   */
   skipped: number;
   private readonly states: ClientState[];
   private readonly followers: readonly ClientId[];
 
-  /** `original` is passed only by `clone`. */
+  /** Creates the clients. Only `clone` passes `original`, the instance to copy. */
   constructor(
     configs: readonly ClientConfig[],
     history = new History(),
@@ -249,14 +252,18 @@ export class SimulatedClients implements ClientPort {
     return pendingOperation !== null || awaitingRetry !== null;
   }
 
-  /** True if the client can take a user's request: it is idle and has no request in the waiting room (`room`). */
+  /**
+   * Returns true if the client can take a user's request, which means that it is idle and has no
+   * request in the waiting room.
+   */
   acceptsRequest(client: ClientId): boolean {
     return !this.isBusy(client) && !this.waitingRoom.clients.includes(client);
   }
 
   /**
-   * Sends a workload request, or adds it to the waiting room if one is in use. With no queue, a busy client abandons
-   * its pending request to send this one. If it has a `retry` policy, it skips this one instead.
+   * Sends a workload request, or adds it to the waiting room if that is in use. Without a waiting
+   * room, a busy client abandons its pending request to send the new request, unless it has a
+   * `retry` policy, in which case it skips the new request.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.waitingRoom.isInUse) {
@@ -321,13 +328,19 @@ export class SimulatedClients implements ClientPort {
     });
   }
 
-  /** True for a client that routes around cuts or crashes, unless it has been moved to another site. */
+  /**
+   * Returns true for a client that routes around cuts or crashes, unless it has been moved to
+   * another site.
+   */
   routesItself(client: ClientId): boolean {
     const { nearest, place } = this.config(client);
     return nearest !== undefined && this.state(client).site === place;
   }
 
-  /** At a mode switch, pending reads fail and pending writes end as `unknown`, so none spans two protocols. */
+  /**
+   * Handles a mode switch. Pending reads fail, and pending writes end as `unknown`, so that no
+   * operation spans two protocols.
+   */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
     this.states.forEach((state, client) => {
       const { pendingOperation, coordinator } = state;

@@ -1,6 +1,9 @@
 import type { Change, Content, Key, Operation, Replacement, Reply } from '../model.ts';
 
-/** A request made by an intervention. Structurally identical to the scenario's `ClientRequest`. */
+/**
+ * A request that an intervention makes. The type is structurally identical to the scenario's
+ * `ClientRequest`.
+ */
 export type ManualRequest =
   | { readonly kind: 'check'; readonly key: Key }
   | { readonly kind: 'change'; readonly key: Key; readonly change: Change | Replacement };
@@ -14,13 +17,19 @@ export function manualOperation(manual: ManualRequest): Operation {
     : { f: 'update', key, change };
 }
 
-/** A write to a key whose writes merge is sent as an `add`. */
+/**
+ * Returns the operation to send. A write to a key in `mergedWrites` is turned into a CRDT `add`,
+ * and any other operation is unchanged.
+ */
 export const sentAs = (asked: Operation, mergedWrites?: ReadonlySet<Key>): Operation =>
   asked.f === 'write' && mergedWrites?.has(asked.key)
     ? { f: 'update', key: asked.key, change: { kind: 'add', amount: asked.data! } }
     : asked;
 
-/** The structured content in a reply (the value written or read), or null for a plain number. */
+/**
+ * Returns the structured content in a reply (the value that was written or read), or null if the
+ * value is a plain number.
+ */
 export const contentIn = ({ seen, data, is }: Reply): Content | null => {
   if (is !== undefined) return { data: data ?? null, is };
   return seen?.is === undefined ? null : { data: seen.data, is: seen.is };

@@ -6,7 +6,8 @@ export interface RetryPolicy {
   /** The delay before each retry, with ±20% jitter. The array's length is the number of retries. */
   backoff: Micros[];
   /**
-   * `same`: a retry reuses the operation id (its idempotency key). `new`: it gets a new id, so both may take effect.
+   * The operation id of a retry. With `same`, the retry reuses the id, which is its idempotency
+   * key. With `new`, it gets a new id, so both attempts may take effect.
    */
   id: 'same' | 'new';
 }
@@ -14,5 +15,5 @@ export interface RetryPolicy {
 export const withJitter = (pause: Micros, draw: number): Micros =>
   uniformInteger(Math.round(0.8 * pause), Math.round(1.2 * pause), draw);
 
-/** How long a client waits before it automatically resends a request that was refused. */
+/** Returns how long a client waits before it automatically resends a request that was refused. */
 export const resendDelay = (draw: number): Micros => uniformInteger(20_000, 60_000, draw);

@@ -1,4 +1,7 @@
-/** Open-loop arrivals. A client's i-th operation depends only on (client, i), so every mode gets the same workload. */
+/**
+ * Generates the requests of open-loop workloads. A client's i-th operation depends only on the
+ * client and on i, so every consistency mode gets the same workload.
+ */
 import { firstWhere } from '../bisect.ts';
 import { uniformInteger } from '../kernel/random.ts';
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
@@ -11,9 +14,9 @@ export interface OpenLoop {
   readonly phase?: Micros;
   readonly end?: Micros;
   readonly keys: readonly Key[];
-  /** Integer weight of each key. Undefined means uniform. */
+  /** The integer weight with which each key is picked. If absent, all keys are equally likely. */
   readonly weights?: readonly number[];
-  /** Fraction of operations (0..1) that are reads; the rest are payments. */
+  /** The fraction (0 to 1) of operations that are reads. The rest are payments. */
   readonly readShare: number;
   readonly payMin: number;
   readonly payMax: number;
@@ -27,13 +30,16 @@ export interface OpenLoop {
   readonly change?: 'pay' | 'add';
   /** If set, each write is a `pay-to` action to one of these accounts. */
   readonly payees?: readonly Key[];
-  /** Multiplies the request rate by `times` between `start` and `end`. */
+  /** A traffic spike, which multiplies the request rate by `times` between `start` and `end`. */
   readonly rush?: { readonly start: Micros; readonly end: Micros; readonly times: number };
 }
 
 export type Draw = (purpose: string, client: ClientId, ordinal: number) => number;
 
-/** Time of the first operation. Without a `phase` it is random within `gapMax` of the start, to stagger clients. */
+/**
+ * Returns the time of a client's first operation. Without a `phase`, it is a random time within
+ * `gapMax` of the start, to stagger the clients.
+ */
 export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): Micros {
   return after(
     workload,
@@ -42,7 +48,10 @@ export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): 
   );
 }
 
-/** Time of operation `i + 1`, given the time `at` of operation `i`. The random gap depends only on (client, i). */
+/**
+ * Returns the time of operation `i + 1`, given the time `at` of operation `i`. The random gap
+ * depends only on the client and on `i`.
+ */
 export function nextArrival(
   workload: OpenLoop,
   client: ClientId,
@@ -80,31 +89,34 @@ function rushed(
 /** Maps a random number in [0, 1) to a key index. Integer weights keep this exact on every platform. */
 function pick({ keys, weights }: OpenLoop, draw: number): number {
   if (weights === undefined) return uniformInteger(0, keys.length - 1, draw);
-  let sums = summed.get(weights);
+  let sums = cumulativeWeights.get(weights);
   let total = 0;
-  if (!sums) summed.set(weights, (sums = weights.map((weight) => (total += weight))));
+  if (!sums) cumulativeWeights.set(weights, (sums = weights.map((weight) => (total += weight))));
   const drawn = Math.floor(draw * sums[sums.length - 1]!);
-  // The last sum is always above `drawn`.
+  // The search can leave out the last sum, because that sum is always above `drawn`.
   return firstWhere(0, sums.length - 1, (at) => sums[at]! > drawn);
 }
 
-const summed = new WeakMap<readonly number[], readonly number[]>();
+const cumulativeWeights = new WeakMap<readonly number[], readonly number[]>();
 
 /**
  * Caches operations so that identical ones share one object. This saves memory, since the history keeps every
  * operation.
  */
-const plain = new Map<Key, Map<number | null, Operation>>();
+const sharedOperations = new Map<Key, Map<number | null, Operation>>();
 const MOST_SHARED = 50_000;
 let shared = 0;
 
 function plainOperation(key: Key, amount: number | null): Operation {
-  const known = plain.get(key)?.get(amount);
+  const known = sharedOperations.get(key)?.get(amount);
   if (known) return known;
-  if (++shared % MOST_SHARED === 0) plain.clear();
+  if (++shared % MOST_SHARED === 0) sharedOperations.clear();
   const op: Operation =
     amount === null ? { f: 'read', key } : { f: 'update', key, change: { kind: 'pay', amount } };
-  plain.set(key, (plain.get(key) ?? new Map<number | null, Operation>()).set(amount, op));
+  sharedOperations.set(
+    key,
+    (sharedOperations.get(key) ?? new Map<number | null, Operation>()).set(amount, op),
+  );
   return op;
 }
 

@@ -10,8 +10,8 @@ type TicketList<T> = {
 } | null;
 
 /**
- * One client's queued requests, as a two-list queue: `front` is oldest first, `back` newest first. `front` is empty
- * only if both are.
+ * One client's queued requests, as a two-list queue. `front` has the oldest request first, and
+ * `back` has the newest first. `front` is empty only if `back` is empty too.
  */
 interface TicketQueue<T> {
   readonly front: TicketList<T>;
@@ -27,17 +27,17 @@ function lineOf<T>(front: TicketList<T>, back: TicketList<T>): TicketQueue<T> {
   return { front: reversed, back: null };
 }
 
-/** Delay before polling the queue again when every queued request belongs to a busy client. */
+/** The delay before polling the queue again when every queued request belongs to a busy client. */
 const POLL: Micros = 10_000;
 
 export class WaitingRoom<T> {
-  /** Requests let in per second; 0 means no limit. */
+  /** The number of requests that are admitted per second, or 0 for no limit. */
   rate = 0;
   waiting = 0;
   private ticketsIssued = 0;
   private queuesByClient: TicketQueue<T>[] = [];
   private lastAdmittedAt = -Infinity;
-  /** When the pending admission timer fires; Infinity if there is none. */
+  /** When the pending admission timer fires, or Infinity if there is no such timer. */
   private nextAdmissionAt = Infinity;
 
   /** True if a new request must wait in the queue, because a rate limit is set or others are already waiting. */

@@ -6,7 +6,11 @@ import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 import type { Profile } from '../profile.ts';
 
-const dynamoBug = (name: DynamoBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
+const dynamoBug = (
+  name: DynamoBug,
+  property: string,
+  overrides: BugProfileOverrides = {},
+): Bug => ({
   name,
   protocol: 'dynamo',
   property,

@@ -34,7 +34,9 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   paymentBug('gives-back-on-silence', 'payments', 'no-rupee-made-or-gone', {
     weather: { cut: 30, block: 20 },
   }),
-  paymentBug('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
+  paymentBug('forgets-ids', 'account', 'no-rupee-made-or-gone', {
+    weather: { crash: 30, cut: 20 },
+  }),
   paymentBug('forgets-undos', 'account', 'no-rupee-made-or-gone', {
     // Pauses expose this bug: a call to a bank waits at a paused host, and its compensating call overtakes it.
     weather: { ...CALM, pause: 60 },

@@ -48,7 +48,9 @@ const postingOf = ({ postings }: Account, id: OperationId): Posting | undefined 
 function post(account: Account, posting: Posting): Account {
   const previous = postingOf(account, posting.id);
   const effectOnBalance = (entry: Posting | undefined): number =>
-    entry && (entry.status === 'done' || (entry.status === 'held' && entry.amount < 0)) ? entry.amount : 0;
+    entry && (entry.status === 'done' || (entry.status === 'held' && entry.amount < 0))
+      ? entry.amount
+      : 0;
   return {
     balance: account.balance + effectOnBalance(posting) - effectOnBalance(previous),
     postings: previous

@@ -42,10 +42,15 @@ interface BoundedCounterState extends CounterState {
 
 const boundedStateOf = (content: Content): BoundedCounterState => counterStateOf(content);
 
-const hasAllSnapshots = ({ of, replicaCount }: SwitchSnapshots): boolean => of.length === replicaCount;
+const hasAllSnapshots = ({ of, replicaCount }: SwitchSnapshots): boolean =>
+  of.length === replicaCount;
 
 /** Returns the stock that a replica may sell without coordination. */
-function remainingShareOf(state: BoundedCounterState, replica: ReplicaId, replicaCount: number): number {
+function remainingShareOf(
+  state: BoundedCounterState,
+  replica: ReplicaId,
+  replicaCount: number,
+): number {
   const { from, versions, gifts } = state;
   if (versions && !hasAllSnapshots(versions)) return 0;
   const atSwitch = versions ?? EMPTY;
@@ -70,7 +75,10 @@ function stockAvailableToLog(state: BoundedCounterState): number {
   const unreported = Array.from({ length: log.replicaCount }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
   );
-  return unreported.reduce((sum, replicaId) => sum - remainingShareOf(state, replicaId, log.replicaCount), left);
+  return unreported.reduce(
+    (sum, replicaId) => sum - remainingShareOf(state, replicaId, log.replicaCount),
+    left,
+  );
 }
 
 /** Merges two sets of replica snapshots. If they come from different mode switches, keeps only the newer set. */
@@ -93,7 +101,9 @@ function withSnapshot(
 
 const sellableStock = (content: Content, { replica, replicaCount }: ChangeContext): number => {
   const state = boundedStateOf(content);
-  return replicaCount === undefined ? stockAvailableToLog(state) : remainingShareOf(state, replica, replicaCount);
+  return replicaCount === undefined
+    ? stockAvailableToLog(state)
+    : remainingShareOf(state, replica, replicaCount);
 };
 
 /** A bounded counter whose replicas keep their fixed shares, and never transfer spending rights. */
@@ -102,7 +112,9 @@ export const shares: Kind = {
   name: 'shares',
   shareOf: sellableStock,
   change: (seen, change, at) =>
-    takenBy(change) > Math.max(0, sellableStock(seen, at)) ? null : counter.change(seen, change, at),
+    takenBy(change) > Math.max(0, sellableStock(seen, at))
+      ? null
+      : counter.change(seen, change, at),
   limited: (seen, change) => (takenBy(change) > (seen.data ?? 0) ? null : { why: 'share-limit' }),
   join: (a, b) => {
     const ours = boundedStateOf(a);

@@ -56,7 +56,12 @@ const amountAtRisk = ({ stages }: FlowTable, payments: readonly Payment[]): numb
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
 /** Returns the stage that a payment moves to: `next`, or `onExceeded` if too much money would be at risk. */
-function stageWithinLimit(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
+function stageWithinLimit(
+  table: FlowTable,
+  others: readonly Payment[],
+  amount: number,
+  next: string,
+) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
   const { each: perPayment = Infinity, total = Infinity, onExceeded } = table.limit;
   return amount <= perPayment && amountAtRisk(table, others) + amount <= total ? next : onExceeded;
@@ -146,7 +151,13 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
     // A cancellation may arrive before its payment. Store a placeholder so that the payment never starts.
-    const placeholder = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
+    const placeholder = {
+      id: Number(cancelled['of']),
+      to: '',
+      amount: 0,
+      stage: onCancel,
+      done: [],
+    };
     return paymentIn(seen, placeholder.id) ? seen : contentOf(table, [...payments, placeholder]);
   }
   const request =
@@ -231,7 +242,12 @@ export const terminal: Kind = {
   ...flowKind('terminal', TERMINAL),
   under: ({ limit: perPayment }) =>
     typeof perPayment === 'number'
-      ? { change: flowKind('terminal', { ...TERMINAL, limit: { ...TERMINAL.limit, each: perPayment } }).change }
+      ? {
+          change: flowKind('terminal', {
+            ...TERMINAL,
+            limit: { ...TERMINAL.limit, each: perPayment },
+          }).change,
+        }
       : {},
 };
 

@@ -95,7 +95,8 @@ export const textKind: Kind = {
     const state = lettersIn(content);
     // Returns the character ids of the text that the client saw, since its edit positions refer to that text. Omits
     // characters that a last-writer-wins merge has since discarded.
-    const visibleTags = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
+    const visibleTags = () =>
+      at.shown ? known(state, places(lettersIn(at.shown))) : places(state);
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {
       const after = visibleTags().slice(0, Number(inserted['at'])).at(-1) ?? null;

@@ -43,6 +43,9 @@ export function choosePositions(
   // Fill gaps of a single write, because one write takes hardly more space than the marker for a
   // gap.
   return [
-    ...new Set([...chosen, ...chosen.flatMap((position) => (chosen.includes(position + 2) ? position + 1 : []))]),
+    ...new Set([
+      ...chosen,
+      ...chosen.flatMap((position) => (chosen.includes(position + 2) ? position + 1 : [])),
+    ]),
   ];
 }

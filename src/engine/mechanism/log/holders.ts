@@ -85,7 +85,9 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
   const latest = latestPartitionOf(simulation);
   const crashedAt = Math.max(
     ...playedInterventions(scenario, run).map((intervention) =>
-      intervention.kind === 'crash' && intervention.host === host && intervention.at <= now ? intervention.at : 0,
+      intervention.kind === 'crash' && intervention.host === host && intervention.at <= now
+        ? intervention.at
+        : 0,
     ),
   );
   // A replica is still isolated if the partition is active, or if the replica crashed before the

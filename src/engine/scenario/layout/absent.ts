@@ -23,11 +23,16 @@ export function absentFrom(scenario: Scenario, run: Pick<Run, 'scenario'>): stri
  * Returns the intervention without the `absent` machines and links, or null if none of its targets
  * remains.
  */
-export function withoutAbsent(intervention: Intervention, absent: readonly string[]): Intervention | null {
+export function withoutAbsent(
+  intervention: Intervention,
+  absent: readonly string[],
+): Intervention | null {
   const isThere = (id: string): boolean => !absent.includes(id);
   if ('host' in intervention && !isThere(intervention.host)) return null;
-  if (intervention.kind === 'set') return isThere(parseSetPath(intervention.path)?.id ?? '') ? intervention : null;
-  if (intervention.kind === 'message') return (intervention.message.between ?? []).every(isThere) ? intervention : null;
+  if (intervention.kind === 'set')
+    return isThere(parseSetPath(intervention.path)?.id ?? '') ? intervention : null;
+  if (intervention.kind === 'message')
+    return (intervention.message.between ?? []).every(isThere) ? intervention : null;
   if ('pairs' in intervention && !intervention.pairs.flat().every(isThere)) {
     const pairs = intervention.pairs.filter((pair) => pair.every(isThere));
     return pairs.length > 0 ? { ...intervention, pairs } : null;
@@ -38,7 +43,9 @@ export function withoutAbsent(intervention: Intervention, absent: readonly strin
   }
   if ('fibres' in intervention && !intervention.fibres.every(isThere)) {
     const fibres = intervention.fibres.filter(isThere);
-    const where = intervention.kind === 'cut' && intervention.where?.filter((_, i) => isThere(intervention.fibres[i]!));
+    const where =
+      intervention.kind === 'cut' &&
+      intervention.where?.filter((_, i) => isThere(intervention.fibres[i]!));
     return fibres.length > 0 ? { ...intervention, fibres, ...(where && { where }) } : null;
   }
   return intervention;

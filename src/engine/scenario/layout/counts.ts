@@ -75,6 +75,8 @@ export const growingLayouts = (map: LayoutMap): ReplicaLayout[] =>
  */
 export function layoutName(layout: ReplicaLayout): string {
   const { map, counts } = layout;
-  const isGrowing = growingLayouts(map).some((candidate) => candidate.counts.join() === counts.join());
+  const isGrowing = growingLayouts(map).some(
+    (candidate) => candidate.counts.join() === counts.join(),
+  );
   return String(isGrowing ? replicaTotal(counts) : layoutValue(layout));
 }

@@ -55,7 +55,9 @@ export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
   const names = scenarioIdsOf(scenario);
   const found = CHECKS.flatMap((check) => check(scenario, names)?.problem ?? []);
   if (found.length > 0) return found;
-  return [checkReach(scenario), checkTraffic(scenario)].flatMap((failure) => failure?.problem ?? []);
+  return [checkReach(scenario), checkTraffic(scenario)].flatMap(
+    (failure) => failure?.problem ?? [],
+  );
 }
 
 export function checkRunReferences(run: Run, scenario: Scenario): ValidationFailure | null {

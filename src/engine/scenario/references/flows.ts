@@ -22,12 +22,16 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   if (call.party && call.key) return fieldConflict(`${at}.party`, 'either', `${at}.key`);
   if (call.party === 'payee' && request === 'pay')
     return refused('contradicts', `${at}.party`, { with: `${path}.request` });
-  const originals = Object.fromEntries(Object.entries(calls).filter(([, other]) => !followsUp(other)));
+  const originals = Object.fromEntries(
+    Object.entries(calls).filter(([, other]) => !followsUp(other)),
+  );
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
   // A call that settles or undoes an earlier call (`call.of`) must have the same party, key and service as that call.
   const [own, original] = [call, calls[call.of]!].map((entry) => ({ party: 'payer', ...entry }));
-  const field = (['party', 'key', 'service'] as const).find((name) => own![name] !== original![name]);
+  const field = (['party', 'key', 'service'] as const).find(
+    (name) => own![name] !== original![name],
+  );
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
 }
 
@@ -79,7 +83,9 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   const { calls, stages, start, limit, onCancel } = table;
   const checkTarget = (id: string | undefined, at: string) => checkName(stages, 'stage', id, at);
   const problem = [
-    ...Object.entries(calls).map(([id, call]) => checkCall(table, call, `${path}.calls.${id}`, path)),
+    ...Object.entries(calls).map(([id, call]) =>
+      checkCall(table, call, `${path}.calls.${id}`, path),
+    ),
     checkTarget(start, `${path}.start`),
     checkTarget(onCancel, `${path}.onCancel`),
     checkTarget(limit?.onExceeded, `${path}.limit.onExceeded`),
