@@ -1,22 +1,28 @@
 /**
- * Divides the code into chunks, so that a screen downloads little more than it shows.
+ * Divides the code into chunks, so that each screen downloads little more code than it uses.
  *
- * Each group below becomes one chunk. It takes the modules that it names and everything that they import, except what
- * an earlier group has taken. A chunk therefore imports only earlier ones, and it imports them whole. So code that
- * several screens share must be named before any of them. Otherwise the first screen takes it, and the others have to
- * download that screen too. `bench --only slow-network` shows when that has happened.
+ * Each group below becomes one chunk. A group contains the modules that it names and everything
+ * that they import, except modules that already belong to an earlier group. A chunk therefore
+ * imports only earlier chunks, and always downloads them whole. So code that several screens share
+ * must be named in a group that comes before all of those screens. Otherwise the shared code ends
+ * up in the first screen's chunk, and the other screens have to download that whole chunk. `bench
+ * --only slow-network` shows when that has happened.
  *
- * The chunks are few, because each request costs a round trip and the offline copy needs all of them.
+ * The number of chunks is kept low, because each request costs a round trip and the offline cache
+ * needs all of them.
  */
 import type { Rolldown } from 'vite';
 
 type Group = Rolldown.CodeSplittingGroup;
 
-/** A module's path below src/, or from node_modules/ on. */
+/** Returns a module's path relative to src/. For a package, the path starts at node_modules/. */
 const pathOf = (id: string): string =>
   id.replaceAll('\\', '/').replace(/^\0|^.*\/(?=node_modules\/)|^.*\/src\//, '');
 
-/** Each pattern is a regular expression for a folder, or for a file with or without its extension. */
+/**
+ * Returns a function that tests whether a module's path matches any of the patterns. Each pattern
+ * is a regular expression for a folder, or for a file with or without its extension.
+ */
 function matcher(patterns: readonly string[]): (id: string) => boolean {
   const paths = new RegExp(`^(${patterns.join('|')})(/|\\.[jt]sx?$|$)`);
   return (id) => paths.test(pathOf(id));
@@ -25,17 +31,22 @@ function matcher(patterns: readonly string[]): (id: string) => boolean {
 /** Narrows a pattern to stylesheets. */
 const styles = (pattern: string): string => String.raw`${pattern}\.css`;
 
-/** The language of a catalogue's file. It is undefined for code. */
+/** Returns the language of a translation file, or undefined if the module is ordinary code. */
 const languageOf = (id: string): string | undefined =>
   /^(?!node_modules).*\/(?:all-)?(en|hi|hi-latn)(?:\.(?:ts|json)$|\/)/.exec(pathOf(id))?.[1];
 
-/** A chunk of code and styles. */
+/**
+ * Defines a chunk with the code and styles that match the patterns. Translation files are left out.
+ */
 function code(name: string, ...patterns: string[]): Group {
   const matches = matcher(patterns);
   return { name, test: (id) => matches(id) && languageOf(id) === undefined };
 }
 
-/** A chunk of catalogues for each language, named `NAME.LANGUAGE`. A changed sentence costs a reader only that chunk. */
+/**
+ * Defines one chunk per language, named `NAME.LANGUAGE`, for the translation files that match the
+ * patterns. When a sentence changes, users download only that small chunk again.
+ */
 function text(name: string, ...patterns: string[]): Group[] {
   const matches = matcher(patterns);
   return ['en', 'hi-latn', 'hi'].map((language) => ({
@@ -44,19 +55,22 @@ function text(name: string, ...patterns: string[]): Group[] {
   }));
 }
 
-/** A chunk of the first load. It takes only modules that `main.tsx` imports statically. */
-const atStart = (name: string, matches: (id: string) => boolean): Group => ({
+/**
+ * Defines a chunk of the initial page load. The chunk includes only modules that `main.tsx` imports
+ * statically.
+ */
+const initialChunk = (name: string, matches: (id: string) => boolean): Group => ({
   name,
   test: matches,
   tags: ['$initial'],
 });
 
 /**
- * Everything that workers load, much of which the page uses too. These groups come first, because a worker cannot load
- * a chunk that holds any of the page's own code.
+ * The chunks that Web Workers load. The page uses many of them too. These groups come first,
+ * because a worker cannot load a chunk that contains any page-only code.
  */
 const WORKERS: Group[] = [
-  // The page's first load needs these.
+  // Worker code that the page also needs in its initial load.
   code(
     'common',
     'vite/preload-helper',
@@ -79,14 +93,14 @@ const WORKERS: Group[] = [
     'engine/(analysis/promises-linearizability|history/as-of|simulation/value-rules)',
     'worker/shared/(metrics|situation)',
   ),
-  // The opening runs on this alone.
+  // The simulation worker. The app's opening sequence needs no other worker code.
   code('simulator', 'worker/run/run.worker'),
-  // The caption needs these.
+  // Engine code that the caption, which describes the run on screen, needs.
   code(
     'kinds',
     'engine/(scenario/(kinds|serial)|reading/(definitions|results)|run/built-in|systems/text)',
   ),
-  // Validation, and the other protocols. The playground needs this as well.
+  // Scenario validation and the remaining protocols. The playground needs this chunk as well.
   code(
     'engine',
     'engine/(run/resolve|simulation/parts|protocol/custom/(event-cache|types)|kernel/no-trace)',
@@ -94,7 +108,7 @@ const WORKERS: Group[] = [
   ),
   code('full-engine', 'worker/run/full-engine', 'engine/run/resolved'),
   code('built-in', 'entries/systems'),
-  // Links and files, with the lessons and puzzles that they can name.
+  // The formats of share links and files, with the lessons and puzzles that a link can refer to.
   code(
     'formats',
     'formats/(link/(link|short-address)|scenario/(decode|migrated-json))',
@@ -124,7 +138,8 @@ const WORKERS: Group[] = [
   code('experiments', 'tools/model/laboratory/(custom-system|experiments?)'),
   code('events', 'engine/diagram/diagram'),
 
-  // Each role, and each product's tasks, after the parts that they share.
+  // The entry point of each kind of worker, and each product's background tasks. They come after
+  // the code that they share.
   code('tasks.worker', 'worker/tasks/tasks.worker'),
   code('whiteboard-tasks', 'whiteboard/tasks'),
   code('core-tasks', 'worker/tasks/core-tasks', 'engine/(mechanism/source|reading/evaluate)'),
@@ -136,7 +151,10 @@ const WORKERS: Group[] = [
   code('sandbox', 'engine/protocol/custom/sandbox/sandbox'),
 ];
 
-/** The page imports these at the start, but only the modules that it uses belong in the first load. */
+/**
+ * Matches the library-like modules. The page imports them at startup, but only the modules that it
+ * really uses belong in the initial load.
+ */
 const isLibrary = matcher([
   'engine',
   'formats/lesson',
@@ -148,20 +166,27 @@ const isLibrary = matcher([
 ]);
 
 const FIRST_LOAD: Group[] = [
-  atStart('react', matcher(['node_modules/(react|react-dom|scheduler)'])),
-  atStart('words', matcher(['ui/(.+/)?text'])),
-  atStart('first', (id) => !isLibrary(id)),
+  initialChunk('react', matcher(['node_modules/(react|react-dom|scheduler)'])),
+  initialChunk('words', matcher(['ui/(.+/)?text'])),
+  initialChunk('first', (id) => !isLibrary(id)),
 ];
 
-/** The features of the playground that open from its first screen. The others wait until they are opened. */
+/**
+ * Matches the playground's panels that open from its first screen. The excluded features have their
+ * own chunks and load on demand.
+ */
 const PANELS = 'playground/(?!editor|inspect|my-work|opening|payment-steps|share/story/).*';
-/** The shared views. The shell is in the first load, and the country's outline is a chunk of its own. */
+/**
+ * Matches the shared views in ui/. It excludes the shell, which is in the initial load, and the
+ * country map's outline, which has its own chunk.
+ */
 const VIEWS = 'ui/(?!text/|shell/(?!sound)|map/(atlas|components/(country|bank)-atlas)).*';
 
 const CORE: Group[] = [
   code('hindi-font', styles('ui/kit/hindi-font')),
   code('keys', 'ui/shell/(keys|access)'),
-  // Small modules that most screens use, such as the loaders of catalogues. None of them needs the engine's chunks.
+  // Small modules that most screens use, such as the loaders of translations. None of them needs
+  // the engine's chunks.
   code(
     'basics',
     'app/(state|routes|persistence/marks|run/branch-tree)',
@@ -176,14 +201,15 @@ const CORE: Group[] = [
     'ui/(diagram|systems|text/(challenges|flows|safeguard-purposes))',
     'course/path',
   ),
-  // Whoever skips the opening at once waits for this alone.
+  // A user who skips the opening sequence immediately has to wait only for this chunk.
   code(
     'caption',
     'ui/(wording/(run-caption|sentence)|phones/live-phones|toast/notices|map/render/crowd)',
   ),
   code('signs', 'ui/map/(render|components/plates)'),
   code('opening', 'playground/opening', 'ui/(verdict|toast|kit/popup)'),
-  // The styles of the playground's first screen, with those of the frames that they override. The kit imports this chunk.
+  // The styles of the playground's first screen, together with the page and panel styles that they
+  // override. The `kit` chunk imports this chunk.
   code(
     'meters',
     styles('ui/(kit/(page|panel/panel)|meters/(dashboard|latency-line|meters)|time-line/.*)'),
@@ -196,7 +222,8 @@ const CORE: Group[] = [
     'ui/(meters/dashboard|bar/time-controls|map/(run/traffic|components/pin-drag))',
   ),
   ...text('playground', 'ui/(meters|time-line|map/run)'),
-  // What pages and panels are built from. It has the styles that pages override, so that those come first in the cascade.
+  // The shared components that pages and panels are built from. This chunk includes the styles that
+  // pages override, so that those styles come first in the cascade.
   code(
     'kit',
     'ui/kit/(?!chart|commands).*',
@@ -226,7 +253,7 @@ const CORE: Group[] = [
   code('proof', 'ui/(consistency|proof/(proof-)?picture|text/history-io)'),
   code('panels', VIEWS, PANELS, String.raw`tools/[\w-]+\.tsx`),
   code('story', 'playground/share/story'),
-  // The sentences that pages share.
+  // The translations that several pages share.
   ...text('kit', 'ui/(lanes|share|summary|text/(panels|problems))'),
   ...text('textbook', 'ui/text/textbook'),
   ...text('panels', 'ui/(?!text/(editor|history-io)).*', 'playground/(inspect|share)', PANELS),
@@ -234,7 +261,10 @@ const CORE: Group[] = [
   code('inspect', 'playground/inspect'),
 ];
 
-/** Each product starts with what its pages share. Then come the pages, and last what opens from them. */
+/**
+ * The chunks of the three products: whiteboard, course and tools. Within a product, the shared code
+ * comes first, then the pages, and last the features that open from those pages.
+ */
 const PRODUCTS: Group[] = [
   code('whiteboard', 'whiteboard/(?!model|history|systems).*'),
   code('ladder', 'whiteboard/(history|systems)'),
@@ -276,7 +306,8 @@ const PRODUCTS: Group[] = [
   ...text('ask', 'course/ask'),
   ...text('course', 'course/(content/(?!answers/text/scenes).*|lesson|learn/text)'),
   ...text('learn', 'course'),
-  // Its translations take some labels from the English, which must not bring all the other English along.
+  // The translations in `text/operate` import some labels from its English file. A separate chunk
+  // keeps that import from pulling in all the other English text.
   ...text('operate', 'tools/test-layout/text/operate'),
   ...text('layout', 'tools/test-layout'),
   ...text('tools', '.*'),

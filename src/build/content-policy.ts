@@ -7,12 +7,17 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * Workers need their own CSP header, because they do not inherit the page's policy. `blob:` workers do inherit it, but
- * Firefox cannot load their imports offline. WebAssembly is allowed for the sandbox of users' protocols; `eval` is not.
+ * The Content Security Policy for workers. Workers need their own header, because they do not
+ * inherit the page's policy. `blob:` workers do inherit it, but Firefox cannot load their imports
+ * offline. WebAssembly is allowed for the sandbox that runs users' protocols; `eval` is not.
  */
 export const WORKER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 
-/** A browser hashes what its parser read, and HTML's parser turns every line ending into a line feed. */
+/**
+ * Returns the CSP hash source for an inline script or style. Line endings are normalized first,
+ * because browsers hash the parsed text and the HTML parser turns every line ending into a line
+ * feed.
+ */
 const hashOf = (text: string): string =>
   `'sha256-${createHash('sha256').update(text.replaceAll(/\r\n?/g, '\n')).digest('base64')}'`;
 
@@ -25,11 +30,16 @@ const inlineHashes = (html: string, tag: 'script' | 'style'): readonly string[] 
 /** Matches inline `style` and event handler attributes, which the Content Security Policy would block. */
 const INLINE_ATTRIBUTE = /<[a-z][^<>]*\s(style|on[a-z]+)=/;
 
+/**
+ * Returns the Content Security Policy for a page, including the hashes of its inline scripts and
+ * styles.
+ */
 export function policyOf(html: string, isSingleFile: boolean): string {
   const sameOrigin = isSingleFile ? [] : ["'self'"];
   const directives: Readonly<Record<string, readonly string[]>> = {
     'default-src': isSingleFile ? ["'none'"] : sameOrigin,
-    // The single file's workers inherit this policy.
+    // In the single-file build, workers are `blob:` URLs and inherit this policy, so it must allow
+    // WebAssembly.
     'script-src': [isSingleFile ? "'wasm-unsafe-eval'" : "'self'", ...inlineHashes(html, 'script')],
     'style-src': [...sameOrigin, ...inlineHashes(html, 'style')],
     // Rendering a map to an image needs both `data:` and `blob:`.
@@ -77,8 +87,9 @@ export function contentPolicy({ isSingleFile }: { readonly isSingleFile: boolean
 }
 
 /**
- * The headers of the files in assets/. Any of them may be a worker's script. Their names hold a hash of their content, so
- * a browser need not ask again for a chunk that the page or another worker has fetched.
+ * The HTTP headers for the files in assets/. Each file gets the worker policy, because any of them
+ * may be a worker's script. File names contain a content hash, so the browser may cache a file
+ * forever and need not refetch a chunk that the page or another worker has loaded.
  */
 export const ASSET_HEADERS = {
   'Content-Security-Policy': WORKER_POLICY,

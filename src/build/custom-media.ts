@@ -1,6 +1,7 @@
 /**
- * A PostCSS plugin that expands named breakpoints, such as `(--name)`, in `@media` rules. Standard `@custom-media` will
- * not do: Lightning CSS limits it to one stylesheet, and scripts cannot read it.
+ * Returns a PostCSS plugin that expands named breakpoints, such as `(--name)`, in `@media` rules.
+ * The standard `@custom-media` is not enough: Lightning CSS limits it to one stylesheet, and
+ * scripts cannot read it.
  */
 export function customMedia(queries: Readonly<Record<string, string>>) {
   const media = (rule: { params: string }): void => {

@@ -59,7 +59,8 @@ export function firstFramePlugin(): Plugin {
           // Inline the stylesheet but keep its `<link>`, or lazy-loaded chunks would request it again. Disable the link
           // so that the browser does not fetch it.
           page = page.replace(link, '<link disabled$1>');
-          // Its URLs were relative to its own folder.
+          // Rewrite the stylesheet's URLs, which were relative to its own folder, to be relative to
+          // the page.
           styles += String(file.source).replaceAll('url(./', `url(./${dirname(file.fileName)}/`);
           delete bundle?.[file.fileName];
         }

@@ -9,8 +9,9 @@ import { WORKER_POLICY } from './content-policy.ts';
 
 const WORKER = 'sw.js';
 /**
- * True for files never to keep: the two that tell of a newer build, source maps, the images for link previews, and the
- * recordings' settings, which the page's code holds.
+ * Returns whether a file is never cached for offline use. This covers the two files that reveal a
+ * newer build, source maps, link preview images, and the recordings' settings, which are already in
+ * the page's code.
  */
 const isLeftOut = (name: string): boolean =>
   [WORKER, 'importmap.json'].includes(name) ||
@@ -18,35 +19,51 @@ const isLeftOut = (name: string): boolean =>
   /^recordings\/.*\.json$/.test(name) ||
   name.endsWith('preview.png');
 
-/** Files that the app works without. It shows the essay itself, at `?cap`. */
-const SEEN =
+/**
+ * Matches the files that are cached only once the user has opened them. The app works without them:
+ * for example, it can show the essay at `?cap` without the pages in cap/.
+ */
+const CACHED_ON_USE =
   /^(cap|recordings)\/|^manual\/.*\.(webp|woff2)$|\.schema\.json$|^icon-512|^assets\/(strip-types|essay)-/;
 /**
- * The manual's two pages about the command line are also saved only once they are read. With them, the offline copy
- * would exceed its budget of 2.5 MB.
+ * Matches the manual's two pages about the command line, which are also cached only once they are
+ * opened. Precaching them would push the offline cache over its budget of 2.5 MB.
  */
 const REFERENCE = /^manual\/(commands|json)\.html$/;
-/** The chunks that the playground does not load: those of the pages, of the workers' other roles, and of the sandbox. */
+/**
+ * The chunks that the playground does not load: those of the other pages, of the task and checker
+ * workers, and of the sandbox.
+ */
 const REST_CHUNKS = [
   'inspect|my-work|editor|whiteboard|ladder|textbook',
-  // The systems need the code of `course`, but not its sentences.
+  // The lookahead matches only the translations of `course`. The playground's real-world systems
+  // need the `course` code chunk itself.
   'course(?=[.])|course-tasks|learn|lesson|figures|traffic-figures|practice|cap|databases|ask',
   'teach|homework|grading|workbook|make-slides|sections',
   'tools|tool-tasks|layout|operate|plans|histories|judge|laboratory|experiments|challenges|protocols|code',
   'check|tasks|prepare|sandbox|emscripten|ffi|module',
 ];
-/** Those chunks, and the pages outside the app. */
+/**
+ * Matches the files that the playground does not need: the chunks in `REST_CHUNKS`, and the pages
+ * outside the app.
+ */
 const REST = new RegExp(`^(?!assets/).*/|^assets/(${REST_CHUNKS.join('|')})[.-]`);
 
-/** Operate's English belongs to none, because its translations import it. */
+/**
+ * For each language, a pattern for the files that only that language needs. The English `operate`
+ * chunk is excluded, because its translations import it and so every language needs it.
+ */
 const LANGUAGES = Object.entries({
   en: /^assets\/(?!operate)\w+\.en-/,
   'hi-Latn': /^assets\/\w+\.hi-latn-/,
   hi: /^assets\/(\w+\.hi-(?!latn-)|.*devanagari)/,
 });
 
-/** In bytes. Smaller pages come inside the service worker. */
-const TINY_PAGE = 2500;
+/**
+ * The size in bytes below which an HTML page is embedded in the service worker instead of being
+ * fetched.
+ */
+const MAX_EMBEDDED_PAGE_BYTES = 2500;
 
 const offlineFile = (name: string, body: Buffer): OfflineFile => ({
   url: `./${name}`.replace(/\/index\.html$/, '/'),
@@ -54,12 +71,15 @@ const offlineFile = (name: string, body: Buffer): OfflineFile => ({
     ? null
     : createHash('sha256').update(body).digest('hex').slice(0, 12),
   bytes: gzipSync(body).length,
-  ...(name.endsWith('.html') && body.length < TINY_PAGE && { html: body.toString() }),
-  part: SEEN.test(name) || REFERENCE.test(name) ? 'seen' : REST.test(name) ? 'rest' : 'playground',
+  ...(name.endsWith('.html') && body.length < MAX_EMBEDDED_PAGE_BYTES && { html: body.toString() }),
+  part: CACHED_ON_USE.test(name) || REFERENCE.test(name) ? 'seen' : REST.test(name) ? 'rest' : 'playground',
   language: LANGUAGES.find(([, names]) => names.test(name))?.[0] ?? null,
 });
 
-/** What the playground's chunks import belongs to it, even if `REST` matches it. */
+/**
+ * Marks every file that the playground's chunks import, directly or indirectly, as part of the
+ * playground, even if `REST` matches the file.
+ */
 function withImports(files: readonly OfflineFile[], folder: string): OfflineFile[] {
   const urls = new Set(files.map(({ url }) => url));
   const needed = new Set(files.flatMap(({ url, part }) => (part === 'playground' ? url : [])));

@@ -1,13 +1,17 @@
 /**
- * Adds a script to index.html that requests the first screen's files early.
+ * Adds a script to index.html that preloads the files for the first screen.
  *
- * Vite preloads what a chunk imports statically. But a screen asks for its sentences only once its code runs, and a worker
- * finds its chunks one round trip after another. On a slow network, the connection would be idle during each of those
- * steps. The script only fills the browser's cache, so a missing entry costs time and nothing else.
+ * Vite preloads a chunk's static imports. But a screen requests its translations only once its code
+ * runs, and a worker discovers its chunks one round trip after another. On a slow network, the
+ * connection would be idle during each of those steps. The script only warms the browser's cache,
+ * so a missing entry makes a page slower but does not break it.
  */
 import type { Plugin, Rolldown } from 'vite';
 
-/** By address, the chunks of `chunks.ts` that its first screen loads late. */
+/**
+ * The chunks (named in `chunks.ts`) that each page's first screen requests late. The key is the
+ * page's query parameter, as in `?whiteboard`.
+ */
 const LATE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
   playground: ['signs', 'full-engine'],
   whiteboard: ['whiteboard.en', 'page.en', 'engine.worker', 'tasks.worker', 'whiteboard-tasks'],
@@ -31,12 +35,17 @@ const LATE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
   work: ['tools.en', 'page.en'],
 };
 
-/** Every address except the opening's needs this chunk. It keeps the connection busy while the page's script starts. */
+/**
+ * The chunk to preload immediately. Every page except the opening sequence needs it, and its
+ * download uses the time while the page's script starts.
+ */
 const EARLY_CHUNK = 'engine';
 
 /**
- * index.html sets the class `returning` unless the opening plays. The late chunks wait until the page's script has run,
- * because they would delay it. Their sentences are English, so a reader of another language does not get them.
+ * Returns the source of the preload script. The early chunk is skipped when the opening sequence
+ * plays; in all other cases index.html sets the class `returning`. The late chunks are requested
+ * only after the page's script has run, because they would delay it. They contain English text, so
+ * they are not preloaded for other languages.
  */
 const script = (early: readonly number[], late: object, files: readonly string[]): string => `{
 const files = ${JSON.stringify(files)};

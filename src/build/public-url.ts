@@ -3,12 +3,18 @@ import type { Plugin } from 'vite';
 
 export const PUBLIC_URL_VARIABLE = 'CAP_LOCAL_URL';
 
-/** Not `og:url`: some apps open that address in place of the shared one, which would lose the run. */
+/**
+ * Matches the meta tag that holds the public URL. We avoid `og:url`, because some apps open that
+ * URL instead of the shared link, which would lose the run encoded in the link.
+ */
 const ADDRESS_TAG = /(<meta name="public-url" content=")[^"]*/;
 const IMAGE_TAG = /(<meta property="og:image" content=")[^"]*/;
 const WORKER_COMMENT = /\n\/\/ Published at .*\n$/;
 
-/** The address of a folder or an HTML file, or null unless `text` is an HTTP(S) URL that a link can be appended to. */
+/**
+ * Normalizes `text` to the URL of a folder or an HTML file. Returns null unless `text` is an
+ * HTTP(S) URL without a query, a fragment or credentials.
+ */
 export function parsePublicUrl(text: string): string | null {
   if (!/^https?:\/\/[^?#]+$/i.test(text.trim()) || !URL.canParse(text.trim())) return null;
   const { href, username, password } = new URL(text.trim());
@@ -27,11 +33,12 @@ const pageAt = (html: string, url: string, folder = ''): string =>
       (_, tag: string) => tag + attribute(new URL(`${folder}preview.png`, url).href),
     );
 
-/** Returns the built file `name` as the site at `url` has it. */
+/** Returns the content of the built file `name`, adjusted for a site that is published at `url`. */
 export function withPublicUrl(name: string, body: Buffer, url: string): Buffer {
   if (name === 'index.html') return Buffer.from(pageAt(String(body), url));
   if (/^cap\/[^/]+\.html$/.test(name)) return Buffer.from(pageAt(String(body), url, 'cap/'));
-  // A browser caches the page again only if the service worker's bytes differ.
+  // Add the URL to the service worker as a comment, because a browser refreshes its cached page
+  // only when the service worker's bytes change.
   if (name === 'sw.js')
     return Buffer.from(`${String(body).replace(WORKER_COMMENT, '')}\n// Published at ${url}\n`);
   return body;

@@ -2,7 +2,10 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 
-/** QuickJS's loader names its binary by URL, so Vite would ship a second copy beside the one that the sandbox inlines. */
+/**
+ * Returns a plugin that removes the WebAssembly file's URL from QuickJS's loader. Otherwise Vite
+ * would ship a second copy of the binary in addition to the copy that the sandbox inlines.
+ */
 export const withoutWasmUrl = (): Plugin => ({
   name: 'without-wasm-url',
   enforce: 'pre',
@@ -17,7 +20,10 @@ export const withoutWasmUrl = (): Plugin => ({
   },
 });
 
-/** A host compresses Base64 poorly. Compressing the binary before it is inlined makes its download a fifth smaller. */
+/**
+ * Returns a plugin that gzips the WebAssembly binary before it is inlined. Web servers compress
+ * Base64 poorly, so this makes the download a fifth smaller.
+ */
 export const gzippedWasm = (): Plugin => ({
   name: 'gzipped-wasm',
   enforce: 'pre',

@@ -1,6 +1,7 @@
 /**
- * Provides `virtual:recordings`: each recording of a real database, with the figures and lanes that the checker finds in
- * its history. The page can then draw them all without loading any history.
+ * Provides the module `virtual:recordings`. For each history recorded from a real database, the
+ * module holds the statistics and timeline data that the checker computes at build time. The page
+ * can then draw all recordings without loading any history.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -18,7 +19,7 @@ interface Checker {
   readonly offenceOfRecording: (text: string) => object | null;
 }
 
-async function measured(folder: string): Promise<object[]> {
+async function analyseRecordings(folder: string): Promise<object[]> {
   const { module } = await runnerImport<Checker>(
     pathOf('src/tools/histories/formats/recording.ts'),
     {
@@ -50,13 +51,14 @@ export function recordings(): Plugin {
   let all: Promise<object[]> | undefined;
   return {
     name: 'recordings',
-    // Vitest's cache of modules does not know the files behind this one.
+    // Disable Vitest's module cache for the virtual module, because the cache does not track the
+    // recording files that it is built from.
     configureVitest: ({ defineCacheKeyGenerator }) =>
       defineCacheKeyGenerator(({ id }) => (id === RESOLVED ? false : undefined)),
     resolveId: (id) => (id === ID ? RESOLVED : null),
     async load(id) {
       if (id !== RESOLVED) return null;
-      all ??= measured(pathOf('public/recordings'));
+      all ??= analyseRecordings(pathOf('public/recordings'));
       return `export default JSON.parse(${JSON.stringify(JSON.stringify(await all))});`;
     },
   };

@@ -1,6 +1,7 @@
 /**
- * Builds the workers' script as a chunk of the page's build. Vite would bundle it by itself, and a visitor would
- * download the engine twice. A worker has no import map and no document, so its chunks must do without both.
+ * Builds the workers' script as a chunk of the page's build. By default Vite would bundle the
+ * worker separately, and users would download the engine twice. A worker has no import map and no
+ * document, so this plugin also rewrites the workers' chunks to need neither.
  */
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
@@ -9,10 +10,16 @@ import type { Plugin, Rolldown } from 'vite';
 const ENTRY = 'src/worker/entry/engine.worker.ts';
 const ENTRY_URL = "new URL('../entry/engine.worker.ts', import.meta.url)";
 
-/** The place before the comment that names the source map, or else the end of the file. */
+/**
+ * Matches the position before the source map comment, or the end of the file if there is no such
+ * comment.
+ */
 const CODE_END = /\n(?=\/\/# sourceMappingURL=)|$/;
 
-/** The page's entry imports these chunks, so naming them in every list of files to preload would only enlarge it. */
+/**
+ * Matches the chunks that the page's entry script already imports. They are left out of the preload
+ * lists, where they would only make the entry script larger.
+ */
 const LOADED = /^(?:rolldown-runtime|common|react|words)-/;
 
 type Chunks = Record<string, Rolldown.RenderedChunk>;
@@ -27,8 +34,10 @@ function loadedByWorker(chunks: Chunks): Set<string> {
 }
 
 /**
- * Imports of the chunks that `name` needs only indirectly. Without them, a worker would discover those one round trip
- * after another. They go after the code, so the order of execution and the source map stay the same.
+ * Returns import statements for the chunks that the chunk `name` needs only indirectly. Without
+ * these statements, a worker would discover those chunks one round trip after another. The
+ * statements are appended after the code, so the order of execution and the source map stay the
+ * same.
  */
 function indirectImports(chunks: Chunks, name: string): string {
   const direct = new Set(chunks[name]!.imports);
@@ -50,7 +59,8 @@ export function workerChunks(): Plugin {
     enforce: 'pre',
     config: () => ({
       build: {
-        // Preloading adds links to the document.
+        // Do not preload from chunks that workers load, because preloading adds `<link>` elements
+        // and a worker has no document.
         modulePreload: {
           resolveDependencies: (_, files, { hostId, hostType }) => {
             if (names.has(hostId)) return [];
@@ -74,7 +84,8 @@ export function workerChunks(): Plugin {
     renderChunk(code, { fileName }, _, { chunks }) {
       if (loadedByWorker(chunks).has(fileName)) codes.set(fileName, code);
     },
-    // They hold each other's names, so a change in one renames all.
+    // Worker chunks contain each other's hashed file names, so a change to any of them must change
+    // the hashes of all.
     augmentChunkHash({ fileName }) {
       if (!codes.has(fileName)) return undefined;
       return createHash('sha256')
@@ -90,7 +101,8 @@ export function workerChunks(): Plugin {
         const fileOf = (stable: string) => basename(imports[`./assets/${stable}`] ?? stable);
         for (const name of loadedByWorker(chunks)) {
           names.add(name);
-          // Both names are equally long, so the source map stays right.
+          // Replace each import-map name with the real file name. Both names have the same length,
+          // so the source map stays valid.
           chunks[name]!.code = chunks[name]!.code.replaceAll(/(?<=["`]\.\/)[\w.-]+\.js/g, fileOf);
           chunks[name]!.code = chunks[name]!.code.replace(
             CODE_END,

@@ -1,4 +1,7 @@
-/** One run of `--runs N`, reduced to the numbers that the summary needs. */
+/**
+ * Simulates a single run of `simulate --runs N`, and reduces it to the numbers that the summary
+ * needs.
+ */
 import { latencies, modeOf, simulationFor, valuesOf } from '../engine/internal.ts';
 import type { Micros, Mode, Run, Readings } from '../engine/internal.ts';
 import { droppedRequestsIn } from './findings.ts';
@@ -22,7 +25,7 @@ export interface BatchRunOptions {
   readonly readingsOnly: boolean;
 }
 
-function simulated(run: Run, { until, readings, readingsOnly }: BatchRunOptions) {
+function simulateAndReport(run: Run, { until, readings, readingsOnly }: BatchRunOptions) {
   if (!readingsOnly) return simulateRun(run, until, null, readings);
   const simulation = simulationFor(run, Object.values(readings), until);
   simulation.runUntil(until);
@@ -36,7 +39,7 @@ export function* measureBatchRun({
   run,
   ...options
 }: BatchRunOptions & { readonly run: Run }): Generator<BatchRunResult> {
-  const { simulation, report } = simulated(run, options);
+  const { simulation, report } = simulateAndReport(run, options);
   const { read, write } = latencies(simulation.history);
   const { skipped, abandoned, fullKeys, interventionWarnings } = report;
   yield {

@@ -21,8 +21,8 @@ export interface BatchReport {
 }
 
 /**
- * Warns that some runs skipped requests, hit a key's size limit or had an intervention fail. `runs` is the number of
- * such runs; the other fields describe the first one.
+ * A warning that some runs skipped requests, hit a key's size limit or had an intervention fail.
+ * `runs` is the number of such runs; the other fields describe the first of them.
  */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
@@ -41,13 +41,13 @@ export async function simulateBatch(
   const results = (await runTasks('batchRun', inputs, (done) => `${done} of ${runs} runs`)).flat();
   const warnings = (['skipped', 'abandoned', 'fullKeys', 'interventionWarnings'] as const).flatMap(
     (what): BatchWarning[] => {
-      const having = results.filter(({ droppedRequests }) => droppedRequests[what]);
-      const [first] = having;
+      const affectedRuns = results.filter(({ droppedRequests }) => droppedRequests[what]);
+      const [first] = affectedRuns;
       if (!first) return [];
       return [
         {
           seed: run.seed + results.indexOf(first),
-          runs: having.length,
+          runs: affectedRuns.length,
           [what]: first.droppedRequests[what],
         },
       ];

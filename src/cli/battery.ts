@@ -1,3 +1,8 @@
+/**
+ * The `battery` command. It runs a fixed set of failure tests against a scenario, and reports which
+ * failures the system survives and how it answers a checklist.
+ */
+
 import { modeOf, modePreset } from '../engine/internal.ts';
 import {
   ASKED_OF_TEAM,
@@ -49,17 +54,21 @@ import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { inMs } from './milliseconds.ts';
 
-const runJson = (one: BatteryRun, targets: Targets) => ({
-  failure: one.test,
-  about: one.failureTargets,
-  verdict: one.verdict,
-  untested: one.verdict === 'untested' ? whyUntested(one, one.incident) : null,
-  availability: availabilityVerdictOf(one, targets),
-  incident: incidentJson(one.incident),
-  link: linkTo(one),
+const runJson = (run: BatteryRun, targets: Targets) => ({
+  failure: run.test,
+  about: run.failureTargets,
+  verdict: run.verdict,
+  untested: run.verdict === 'untested' ? whyUntested(run, run.incident) : null,
+  availability: availabilityVerdictOf(run, targets),
+  incident: incidentJson(run.incident),
+  link: linkTo(run),
 });
 
-/** Leaderless levels choose to confirm before a second site has a write, so for them only the goal judges the table. */
+/**
+ * Returns whether any test lost a confirmed write. Losses in the table of survived failures count
+ * only for log-based protocols. Leaderless consistency levels deliberately confirm a write before a
+ * second site has it, so their table is judged only against the `--survive` goal.
+ */
 const hasLoss = ({ runs, table }: BatteryResult, scenario: Scenario): boolean =>
   runs.some(({ incident }) => incident.kpis.lostWrites) ||
   (modePreset(modeOf(scenario)).agreesBy === 'log' &&
@@ -85,8 +94,8 @@ function plainLines(
   const { battery: messages, checklist } = w.messages;
   const tests = testsOf(all, targets);
   const answers = checklistOf(plan, all, targets, found.table);
-  const linkLine = (one: BatteryRun | null, indent: string): string[] =>
-    one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
+  const linkLine = (batteryRun: BatteryRun | null, indent: string): string[] =>
+    batteryRun?.verdict === 'broken' ? [`${indent}${linkTo(batteryRun) ?? cli.swarm.noLink}`] : [];
   return [
     ...summaryElements(batterySummary(w, found)).flatMap((part) => ['', ...linesOf(part)]),
     '',
@@ -143,17 +152,18 @@ async function runBattery({
   const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
     [
       ...tests.filter((test) => test.availability === verdict),
-      ...answers.filter((one) => one.answer === answer),
+      ...answers.filter((item) => item.answer === answer),
     ].map(({ name }) => name);
   const missed = namesWith('missed', 'no');
   const met = namesWith('met', 'yes');
-  // What is required by name must have been tested, or a pipeline would pass on nothing.
+  // A test named in `--require` counts as unmet if it was not run. Otherwise a CI pipeline could
+  // pass without testing anything.
   const untested = tests.filter(({ verdict }) => verdict === 'untested');
   const unmet = new Set([
     ...(values.strict ? missed : []),
     ...((values.strict || values.survive) && goalStatus !== 'met' ? [`survive ${goal}`] : []),
     ...(values.strict && hasLoss(found, chosen.scenario) ? ['nothing-lost'] : []),
-    ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
+    ...required.filter((name) => !met.includes(name) || untested.some((test) => test.name === name)),
   ]);
   const scenario = chosen.scenario.name;
   const seed = chosen.run.seed;

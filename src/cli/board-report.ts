@@ -1,9 +1,13 @@
-/** What `simulate` does differently for a whiteboard, so that its figures agree with the board's. */
+/**
+ * Adjusts `simulate` for whiteboard runs, which the user steps through by hand, so that its numbers
+ * match the whiteboard's.
+ */
 import type { Intervention, Run, Simulation } from '../engine/internal.ts';
 
 /**
- * The board's run, in which every client that still waits gives up at the end. On a board no deadline ever passes, so
- * the measures, which count only requests that have ended, would leave those clients out of the availability.
+ * Returns a copy of the whiteboard's run in which every client that is still waiting gives up at
+ * the end. Requests never time out on a whiteboard, and the metrics count only finished requests.
+ * Without this step, the waiting clients would be left out of the availability.
  */
 export function withWaitsEnded({ run, scenario, history, now }: Simulation): Run {
   const giveUps = history

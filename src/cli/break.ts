@@ -63,19 +63,20 @@ export async function breakScenario(
       link: linkTo(counterexample),
     },
   }));
-  const lines = results.flatMap((one) => [
+  const lines = results.flatMap((goalResult) => [
     '',
-    w.messages.break.goals[one.goal],
+    w.messages.break.goals[goalResult.goal],
     ...[
-      ...findingLines(w, one.goal, one),
-      ...(one.counterexample ? [linkTo(one.counterexample) ?? cli.swarm.noLink] : []),
+      ...findingLines(w, goalResult.goal, goalResult),
+      ...(goalResult.counterexample ? [linkTo(goalResult.counterexample) ?? cli.swarm.noLink] : []),
     ].map((line) => `  ${line}`),
   ]);
   const text = [`${w.messages.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // An outage counts as a failure (exit code 1) only if the search looked for nothing else. It is no surprise
-  // otherwise: cutting enough links stops any strongly consistent system.
+  // An outage counts as a failure (exit code 1) only if the search looked for nothing else. In
+  // general an outage is expected, because cutting enough links stops any strongly consistent
+  // system.
   const isFailure = results.some(
     ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),
   );

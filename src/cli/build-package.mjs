@@ -7,8 +7,9 @@ import { bundle } from './bundle.mjs';
 const ENTRIES = { installed: 'src/cli/installed.ts', 'engine/index': 'src/library.ts' };
 
 /**
- * The command and the library share one copy of the engine. The command's other code is a chunk too: its entry awaits
- * the command's end, so a lazily loaded module that imported the entry would wait for ever.
+ * The output options that split the package into chunks. The command and the library share one copy
+ * of the engine. The rest of the command's code is also kept out of its entry module: the entry
+ * awaits the end of the command, so a lazily loaded module that imported the entry would deadlock.
  */
 const CHUNKS = {
   chunkFileNames: 'chunks/[name].mjs',
@@ -31,7 +32,8 @@ export async function buildPackage(root, folder) {
   } finally {
     rmSync(emitted, { recursive: true, force: true });
   }
-  // The package has no dependencies, so it carries the types of the bundled valibot.
+  // Copy valibot's type declarations into the package, because valibot is bundled and the package
+  // has no dependencies.
   const valibot = (file) => readFileSync(join(root, 'node_modules/valibot', file), 'utf8');
   writeFileSync(
     join(library, 'valibot.d.ts'),
@@ -47,7 +49,10 @@ function emitDeclarations(root, folder) {
 
 const IMPORTED = /(?<=(?:from |import[ (])['"])(?:valibot|\.[^'"]*\.ts)(?=['"])/g;
 
-/** Copies the declarations that library.d.ts reaches, with their imports written as Node resolves them. */
+/**
+ * Copies library.d.ts and every declaration file that it imports, rewriting the import paths to the
+ * form that Node resolves.
+ */
 function copyImportedDeclarations(from, to) {
   const files = new Set(['library.d.ts']);
   for (const file of files) {

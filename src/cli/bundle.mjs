@@ -1,7 +1,10 @@
 import { join } from 'node:path';
 import { build } from 'vite';
 
-/** Bundles `entries`, which are sources by the names of their outputs, into `folder`. `output` is Rolldown's option. */
+/**
+ * Bundles the entry points into `folder`. `entries` maps each output's name to its source file, and
+ * `output` holds Rolldown's output options.
+ */
 export async function bundle(root, entries, folder, output = { codeSplitting: false }) {
   const input = Object.entries(entries).map(([name, path]) => [name, join(root, path)]);
   await build({
@@ -18,7 +21,7 @@ export async function bundle(root, entries, folder, output = { codeSplitting: fa
       minify: false,
       rolldownOptions: {
         input: Object.fromEntries(input),
-        // The declarations carry the documentation.
+        // Strip JSDoc comments from the bundle, since the .d.ts files already contain them.
         output: { entryFileNames: '[name].mjs', comments: { jsdoc: false }, ...output },
       },
     },

@@ -1,6 +1,7 @@
 /**
- * Builds the CLI into node_modules/.cache if its sources changed. The bundle is named by a hash of the sources, so
- * concurrent launches build the same file and the last rename wins. Prints nothing itself.
+ * Builds the CLI into node_modules/.cache if its sources have changed. The bundle is named after a
+ * hash of the sources, so concurrent launches build the same file and the last rename wins. The
+ * build prints nothing.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
@@ -13,7 +14,10 @@ const cache = join(root, 'node_modules', '.cache', 'cap-local');
 /** A change in these folders triggers a rebuild. */
 const FOLDERS = ['src', 'test/bench'];
 const OTHERS = ['package-lock.json', 'test/find-browsers.mjs', 'test/limits.ts'];
-/** The commands import none of these. */
+/**
+ * Matches files that only the web page uses. The CLI never imports them, so they are left out of
+ * the hash.
+ */
 const FOR_THE_PAGE = /\.(tsx|md|webp|gif|woff2)$/;
 
 function sources() {
@@ -44,7 +48,7 @@ async function build(target) {
   }
 }
 
-/** Resolves to the exports of `main.ts`. */
+/** Builds the CLI bundle if necessary, imports it, and resolves to the exports of `main.ts`. */
 export async function loadBundle() {
   const target = join(cache, `${contentHash()}.mjs`);
   if (!existsSync(target)) await build(target);

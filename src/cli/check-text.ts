@@ -19,10 +19,13 @@ import {
 import { forTerminal } from './usage.ts';
 
 export function checkedJson(judged: readonly JudgedRecord[], words: RecordMessages): string {
-  return judged.map((one) => `${JSON.stringify(objectOf(one, words))}\n`).join('');
+  return judged.map((record) => `${JSON.stringify(objectOf(record, words))}\n`).join('');
 }
 
-/** One result of `check --json`. A public format, documented in docs/json.md. */
+/**
+ * Returns the JSON object that `check --json` prints for one history. The format is public, and
+ * documented in docs/json.md.
+ */
 function objectOf(judged: JudgedRecord, words: RecordMessages): object {
   const { id, line } = judged;
   if (judged.kind === 'broken') {
@@ -97,7 +100,7 @@ export function checkedText(
   rules: JudgeMessages['rules'],
 ): string {
   const readable = judged.filter(({ kind }) => kind !== 'broken' || judged.length > 1);
-  const lines = readable.flatMap((one) => linesOf(one, words, rules));
+  const lines = readable.flatMap((record) => linesOf(record, words, rules));
   if (judged.length > 1) lines.push(summary(judged, words));
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -146,7 +149,7 @@ function linesOf(
 
 function summary(judged: readonly JudgedRecord[], words: RecordMessages): string {
   const of = (verdict: Verdict | 'broken'): string =>
-    count(judged.filter((one) => recordVerdict(one) === verdict).length);
+    count(judged.filter((record) => recordVerdict(record) === verdict).length);
   const parts = { ok: of('ok'), violated: of('violated'), unknown: of('unknown') };
   return words.judged.all({ ...parts, unreadable: of('broken') });
 }
@@ -156,7 +159,7 @@ export function parseErrorSummary(
   words: RecordMessages,
   cli: CliWords,
 ): string | null {
-  const broken = judged.filter((one) => one.kind === 'broken');
+  const broken = judged.filter((record) => record.kind === 'broken');
   const [first] = broken;
   if (!first) return null;
   const firstProblem = unreadableText(words, first);

@@ -54,7 +54,7 @@ async function runCheck({
   };
 }
 
-/** Streams the file's histories, so that only the one being checked is in memory. */
+/** Reads the file's histories as a stream, so that only one history is in memory at a time. */
 async function* recordsOf(
   path: string,
   options: ReadOptions,
@@ -77,7 +77,10 @@ async function* recordsOf(
   yield* reader.end();
 }
 
-/** Exit code: 2 if a history is unreadable, else 1 for a violation, else 3 if undecided, else 0. */
+/**
+ * Returns the exit code: 2 if any history is unreadable, otherwise 1 if any has a violation,
+ * otherwise 3 if any is undecided, otherwise 0.
+ */
 function exitCode(judged: readonly JudgedRecord[]): number {
   const found = new Set(judged.map(recordVerdict));
   if (found.has('broken')) return 2;

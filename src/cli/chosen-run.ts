@@ -29,6 +29,7 @@ import { protocolSource } from './protocol-file.ts';
 /** The options of `simulate`, some of which other commands share. */
 export type SimulateOptions = OptionValues<typeof SIMULATE.options>;
 
+/** The run that the command line selects, with all options applied and validated. */
 export interface ChosenRun {
   readonly run: Run;
   readonly scenario: Scenario;
@@ -38,6 +39,10 @@ export interface ChosenRun {
   readonly locationOf: Source['locationOf'];
 }
 
+/**
+ * Loads the run that `what` names (a built-in scenario, a file or a link), and applies the
+ * command-line options to it. Throws a `UsageError` if the result is invalid.
+ */
 export async function chosenRun(
   what: string,
   options: SimulateOptions,
@@ -52,7 +57,7 @@ export async function chosenRun(
     ...loaded,
     run: withCurrentRules(loaded.run),
     lacksUnit: (path) => {
-      const set = settings.findLast((one) => `${path}.`.startsWith(`${one.path}.`));
+      const set = settings.findLast((candidate) => `${path}.`.startsWith(`${candidate.path}.`));
       return set
         ? isBareNumber(set.value, path.slice(set.path.length + 1))
         : loaded.lacksUnit(path);
@@ -104,13 +109,17 @@ export async function chosenRun(
   };
 }
 
+/**
+ * Builds a command's result from its output and its warnings. An object is printed as JSON, with
+ * the warnings included. The warnings always go to stderr as well.
+ */
 export function printed(
   result: string | object,
-  ofInput: readonly Warning[],
-  ofRun: readonly string[],
+  inputWarnings: readonly Warning[],
+  runWarnings: readonly string[],
   cli: CliWords,
 ): CommandResult {
-  const warnings = [...ofInput, ...ofRun.map((text) => ({ text, location: '' }))];
+  const warnings = [...inputWarnings, ...runWarnings.map((text) => ({ text, location: '' }))];
   const lines = warnings.map(({ location, text }) =>
     cli.warnings.line({ text: `${location}${text}` }),
   );

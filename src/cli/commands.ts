@@ -16,7 +16,10 @@ import { swarm } from './swarm.ts';
 import { systemJsonSchema } from './system-schema.ts';
 import { systems } from './systems.ts';
 
-/** The package's commands, in the order of the help. `pageFolder` holds the built page. */
+/**
+ * Returns the package's commands, in the order in which the help lists them. `pageFolder` is the
+ * folder of the built site.
+ */
 export const commandsFor = (pageFolder: string): CliCommand[] => [
   serveCommand(pageFolder),
   exportCommand(pageFolder),

@@ -1,4 +1,7 @@
-/** The options of `decide` that give what a table of round trips lacks. They also override a decision file. */
+/**
+ * Applies the options of `decide` to a decision file. The options supply the values that a plain
+ * table of round-trip times lacks, and override the values in an existing decision file.
+ */
 import { microsOf } from '../engine/internal.ts';
 import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../tools/model.ts';
 import type { DecisionFile } from '../tools/model.ts';
@@ -22,7 +25,8 @@ export function withOverrides(
     const given = values[name];
     if (given === undefined) return file.sites.map((site) => site[name]);
     const items = given.split(',').map((item) => item.trim());
-    // A leading zero gives away a thousands separator: 1,000 is not the rates of two sites.
+    // Reject a wrong number of values, and a zero right after a comma. Such a zero indicates a
+    // thousands separator: "1,000" does not mean the rates of two sites.
     if ((items.length > 1 && items.length !== file.sites.length) || /,0\d/.test(given))
       refuse(
         cli.perSite({

@@ -1,4 +1,7 @@
-/** The `decide` command recommends a consistency level. Exits with 1 if none qualifies, and with 3 if that is undecided. */
+/**
+ * The `decide` command, which recommends a consistency level. It exits with 1 if no level
+ * qualifies, and with 3 if the result is inconclusive.
+ */
 import Papa from 'papaparse';
 import {
   DECISION_RUNS,
@@ -49,7 +52,7 @@ const EXIT_CODES = { met: 0, missed: 1, undecided: 3 };
 const listOf = (text: string): string[] =>
   Papa.parse<string[]>(text.replace(/,\s+"/g, ',"'), { delimiter: ',' })
     .data.flat()
-    .map((one) => one.trim())
+    .map((name) => name.trim())
     .filter(Boolean);
 
 async function fileOf(

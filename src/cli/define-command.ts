@@ -14,19 +14,26 @@ import type { CommandPrefix, CommandResult } from './usage.ts';
 
 export interface CommandInput<Definition extends CommandDefinition> {
   readonly values: OptionValues<Definition['options']>;
-  /** Commander has checked that the required ones are there, and no others. */
+  /**
+   * The positional arguments. Commander has already checked that none is missing and that there are
+   * no extra arguments.
+   */
   readonly positionals: readonly string[];
   readonly language: Language;
   readonly words: CliWords;
 }
 
 export interface CliCommand {
-  /** Resolves to the text for stdout; rejects with a `UsageError` for bad input. */
+  /** Runs the command. Resolves to its output, or rejects with a `UsageError` for bad input. */
   (argv: readonly string[], invocation?: CommandPrefix): Promise<string | CommandResult>;
   readonly definition: CommandDefinition;
   readonly commandFor: (call: Call) => Command;
 }
 
+/**
+ * Creates a command from its definition (arguments, options and help text) and the function that
+ * runs it.
+ */
 export function defineCommand<Definition extends CommandDefinition>(
   definition: Definition,
   run: (
@@ -35,7 +42,7 @@ export function defineCommand<Definition extends CommandDefinition>(
 ): CliCommand {
   function commandFor(call: Call): Command {
     const { language } = call;
-    const command = described(definition, call);
+    const command = buildCommand(definition, call);
     return command.action(async () => {
       const given = command.options
         .map((option) => [option.name(), command.getOptionValue(option.attributeName())])
@@ -51,14 +58,14 @@ export function defineCommand<Definition extends CommandDefinition>(
   return Object.assign(call, { definition, commandFor });
 }
 
-function described(definition: CommandDefinition, call: Call): Command {
+function buildCommand(definition: CommandDefinition, call: Call): Command {
   const { name, argument, secondArgument, details, options, examples, exitCodes } = definition;
   const words = CLI_WORDS[call.language];
   const command = newCommand(name, call)
     .summary(words.commands[name])
     .description(plain([words.commands[name], details].filter(Boolean).join('\n\n')));
-  for (const one of [argument, secondArgument])
-    if (one) command.argument(one.name, plain(one.description));
+  for (const positional of [argument, secondArgument])
+    if (positional) command.argument(positional.name, plain(positional.description));
   for (const [flag, option] of Object.entries({ ...options, lang: LANGUAGE_OPTION }))
     command.addOption(optionOf(flag, option, words));
   const help = command.createHelp();
@@ -82,12 +89,14 @@ export function optionOf(name: string, definition: OptionDefinition, words: CliW
     return choices ? choice(words, `--${name}`, text, choices) : text;
   };
   return option.argParser<unknown>((text, earlier = []) => {
-    // Commander takes any next word as the value, so `--history --json` would write a file called "--json".
+    // Reject a value that looks like an option. Commander accepts any next word as the value, so
+    // `--history --json` would write a file called "--json".
     if (text.startsWith('--'))
       throw new InvalidArgumentError(words.usage.wantsValue({ option: `--${name}` }));
     if (!list && !multiple) return itemOf(text);
-    // Jepsen's names are keywords, which people copy with their colon.
-    const items = list ? text.split(',').map((one) => one.trim().replace(/^:/, '')) : [text];
+    // Strip a leading colon from list items, because people copy names from Jepsen, where they are
+    // Clojure keywords such as `:serializable`.
+    const items = list ? text.split(',').map((item) => item.trim().replace(/^:/, '')) : [text];
     return [...(multiple ? (earlier as unknown[]) : []), ...items.map(itemOf)];
   });
 }

@@ -1,4 +1,7 @@
-/** `explore` for a typed history: which system could answer like this? */
+/**
+ * Implements `explore` for a history in textbook notation. For each kind of system, it searches for
+ * a run that gives the clients the same results as the history.
+ */
 import type { Language } from '../engine/internal.ts';
 import { linkTo } from '../formats/link/link-to.ts';
 import { initialValueOf, keysOf, parseTextbookHistory, withExample } from '../tools/model.ts';
@@ -26,6 +29,7 @@ import { linkLines } from './link-lines.ts';
 import type { CliWords } from './text/index.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 
+/** The values of `--allow` that apply only to a history, and not to a whiteboard. */
 export const HISTORY_ALLOWANCES: readonly string[] = ['slow-clock', 'open-write'];
 const BOARD_OPTIONS = ['goal', 'protocol', 'steps'] as const;
 const TEXTBOOK_WORDS = { en, 'hi-Latn': hiLatn, hi };
@@ -48,8 +52,11 @@ function historyIn({ path, content, language }: HistoryInput): TextbookHistory {
   throw new UsageError(`${inputName(path)}: ${place(problem)}: ${sentence}`);
 }
 
-/** Says what was assumed in reading the history. */
-function readingOf(history: TextbookHistory, language: Language): string[] {
+/**
+ * Returns sentences that explain how the history was interpreted: whether it has real-time order,
+ * and which keys were assumed to start at zero.
+ */
+function interpretationLines(history: TextbookHistory, language: Language): string[] {
   const { timed, untimed, assumedZero } = TEXTBOOK_WORDS[language];
   const keys = keysOf(history).filter((key) => initialValueOf(history, key).isAssumed);
   return [
@@ -140,7 +147,7 @@ export async function exploreHistory(input: HistoryInput) {
   const lines = [
     text.title,
     ...rowLines.map((line) => `  ${line}`),
-    ...readingOf(history, language),
+    ...interpretationLines(history, language),
     ...(has('no') ? [assumptionsOf(allows.slowClock, text)] : []),
     ...links,
   ];

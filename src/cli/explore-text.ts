@@ -1,11 +1,14 @@
-/** A whiteboard's steps as lines of text, each with the answers that it brought. */
+/**
+ * Formats a whiteboard's steps as lines of text. Each step is followed by the replies that clients
+ * received during it.
+ */
 import { manualOperation } from '../engine/internal.ts';
 import { boardAt, boardOffers, boardVerdicts } from '../whiteboard/model.ts';
 import type { Operation } from '../engine/internal.ts';
 import type { ActionOf, Board, BoardAction, BoardRequest } from '../whiteboard/model.ts';
 import type { CliWords } from './text/index.ts';
 
-/** In Jepsen's notation, which is the same in every language. */
+/** Formats an operation in Jepsen's notation, which is not translated. */
 function operationText(op: Operation): string {
   if (op.f !== 'update') return op.f === 'read' ? `read ${op.key}` : `write ${op.key} = ${op.data}`;
   return `${op.change.kind} ${op.key} ${'amount' in op.change ? op.change.amount : ''}`;

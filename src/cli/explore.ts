@@ -1,4 +1,8 @@
-/** `explore`: searches a whiteboard for a shortest violation, or the systems for a run that answers like a history. */
+/**
+ * The `explore` command. Given a whiteboard (a run that is stepped by hand), it searches for the
+ * shortest sequence of steps that causes a violation. Given a history, it searches for systems that
+ * could produce that history.
+ */
 import { existsSync } from 'node:fs';
 import { ProtocolError, loadSandboxFor } from '../engine/internal.ts';
 import {
@@ -27,7 +31,10 @@ import { UsageError, showProgress } from './usage.ts';
 
 const EXIT_CODES = { none: 0, found: 1, error: 2, unfinished: 3 };
 
-/** `text` is the content of the file that `what` names, if it names one. */
+/**
+ * Loads the whiteboard to search, and switches it to the user's protocol if `protocol` is given. If
+ * the argument `what` names a file, `text` is the file's content; otherwise `text` is null.
+ */
 async function chosenBoard(
   what: string,
   text: string | null,
@@ -93,7 +100,8 @@ export const explore = defineCommand(
   EXPLORE,
   async ({ values, positionals: [what], language, words }) => {
     const content = what === STDIN || existsSync(what!) ? await fileText(what!, words) : null;
-    // A board's file is a JSON object, and no history starts with a brace.
+    // Treat a file as a history unless it is JSON. A whiteboard's file is a JSON object, and a
+    // history never starts with a brace.
     if (content !== null && !/^\s*\{/.test(content) && !what!.endsWith('.json'))
       return exploreHistory({ path: what!, content, values, language, words });
     const forHistory = values.allow?.find((fault) => HISTORY_ALLOWANCES.includes(fault));

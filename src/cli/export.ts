@@ -6,7 +6,10 @@ import { EXPORT } from './definitions/export.ts';
 import { readSite } from './site.ts';
 import { UsageError } from './usage.ts';
 
-/** True if the folder is new, holds an earlier export, or has nothing that the site's files would replace. */
+/**
+ * Returns whether the site can be written to the folder. That is the case if the folder does not
+ * exist, holds an earlier export, or has no file that would be overwritten.
+ */
 function isSafeToWrite(folder: string, names: readonly string[]): boolean {
   if (!existsSync(folder)) return true;
   const worker = join(folder, 'sw.js');

@@ -7,12 +7,12 @@ import { forTerminal } from './usage.ts';
 type Row = [name: string, text: string];
 
 /** Maximum number of list items printed as text. `--json` prints all. */
-const MOST_NAMED = 10;
+const MAX_LISTED_ITEMS = 10;
 
 export function truncatedList(
   items: readonly string[],
   { findings }: CliWords,
-  most = MOST_NAMED,
+  most = MAX_LISTED_ITEMS,
 ): string {
   const more = items.length - most;
   const named = items.slice(0, most);

@@ -19,6 +19,10 @@ import type {
   InterventionWarning,
 } from '../engine/internal.ts';
 
+/**
+ * The parts of a run's report that go beyond its metrics: invariants, reasons for failures, the
+ * money audit and warnings.
+ */
 export interface Findings {
   readonly invariants: readonly InvariantResult[];
   /** Number of unsuccessful operations, by reason. */
@@ -32,15 +36,24 @@ export interface Findings {
     readonly made: number;
     readonly spentCredits: readonly SpentCredit[];
   };
-  /** For how long a service had several primaries. Only in a run with a takeover. */
+  /**
+   * The time, in milliseconds, during which a service had more than one primary. It is present only
+   * if the run had a failover.
+   */
   readonly splitBrainMs?: number;
   /** Requests that were never sent because their client was still waiting for a reply. */
   readonly skipped?: readonly SkippedRequest[];
-  /** Of the requests that timed out, those that their client gave up early to send its next one. */
+  /**
+   * The number of timed-out requests that the client gave up on early, in order to send its next
+   * request.
+   */
   readonly abandoned?: number;
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
-  /** Interventions that had no effect, or that cost a service its quorum. */
+  /**
+   * Warnings about interventions (faults and other scheduled actions) that had no effect, or that
+   * made a service lose its quorum.
+   */
   readonly interventionWarnings?: readonly (Omit<InterventionWarning, 'at'> & {
     readonly atMs: number;
   })[];
@@ -63,6 +76,10 @@ interface FullKey {
   readonly failed: number;
 }
 
+/**
+ * Observes a simulation while it runs, and computes its `Findings` and leadership metrics
+ * afterwards.
+ */
 export class FindingsCollector {
   private audit: Audit | null = null;
   private leadership: LeadershipMeter | null = null;
@@ -90,7 +107,10 @@ export class FindingsCollector {
     };
   }
 
-  /** Leadership metrics over all Raft services, and per service if there are several. */
+  /**
+   * Returns the leadership metrics for all Raft services together, and also for each service if
+   * there are several.
+   */
   metrics({ now }: Simulation): Record<string, number> {
     const all = this.leadership?.until(now) ?? [];
     const named = (prefix: string, some: typeof all): [string, number][] => [
@@ -103,7 +123,7 @@ export class FindingsCollector {
     ];
     return Object.fromEntries([
       ...(all.length > 0 ? named('', all) : []),
-      ...(all.length > 1 ? all.flatMap((one) => named(`${one.service}.`, [one])) : []),
+      ...(all.length > 1 ? all.flatMap((leadership) => named(`${leadership.service}.`, [leadership])) : []),
     ]);
   }
 }
@@ -120,7 +140,7 @@ export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
     ...warning,
     atMs: at / 1000,
   }));
-  const abandoned = simulation.history.filter((one) => isAbandoned(simulation, one)).length;
+  const abandoned = simulation.history.filter((operation) => isAbandoned(simulation, operation)).length;
   return {
     ...(abandoned > 0 && { abandoned }),
     ...(skipped.length > 0 && { skipped }),

@@ -35,7 +35,10 @@ import { runTasks } from './tasks.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 
 const TEXT = { en, 'hi-Latn': hiLatn, hi };
-/** One very long name should not push every verdict off the screen. */
+/**
+ * The maximum width to which names are padded, in characters. It keeps one very long name from
+ * pushing every verdict off the screen.
+ */
 const NAME_WIDTH_MAX = 32;
 
 const describe: DescribeMiss = ({ condition: [name], value }) => `${name} = ${value}`;
@@ -56,7 +59,8 @@ export const grade = defineCommand(GRADE, async ({ values, positionals, language
   const exemption = exemptionNote(text, task, rows);
   if (values.csv) {
     if (exemption) process.stderr.write(`${exemption}\n`);
-    // The CSV has no room for notes, and its "Identical to" uses the names.
+    // Print the notes on how the table was read to stderr, since the CSV has no place for them.
+    // They include the choice of name columns, on which the "Identical to" column depends.
     if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
       process.stderr.write(`${readingNotes(text, submissions).join(' ')}\n`);
     const csv = resultsCsv(text, submissions, rows, describe);

@@ -1,4 +1,4 @@
-/** The texts that the help and the manual share. */
+/** Formats options and examples, for both the `--help` output and the manual. */
 import type { OptionDefinition } from './definitions/types.ts';
 
 export const flagsOf = (name: string, { short, value }: OptionDefinition): string =>

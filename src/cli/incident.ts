@@ -19,15 +19,22 @@ import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 
-/** Wording for CLI reports. Things are named by id, not display name, so users can paste them into options. */
+/**
+ * Returns the translated wording for CLI reports. Things are named by their ids instead of their
+ * display names, so that users can paste the names into options.
+ */
 export const wordingIn = (language: Language): Wording => ({
   messages: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {
-    const mode = kind === 'mode' && MODES.find((each) => each === id);
+    const mode = kind === 'mode' && MODES.find((candidate) => candidate === id);
     return mode ? modeLabelsIn(language)[mode].technicalName : id;
   },
 });
 
+/**
+ * Returns the name of the run's strategy, or the name of its consistency mode if it has no
+ * strategy.
+ */
 export const setupOf = ({ name }: Wording, { run, scenario }: ChosenRun): string =>
   String(strategyOf(run) ?? name('mode', modeOf(scenario)));
 

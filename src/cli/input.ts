@@ -36,7 +36,10 @@ export async function fileBytes(
   }
 }
 
-/** Words an error of the file system. Any other error is returned as it is. */
+/**
+ * Converts a file system error into a `UsageError` with a readable message. Any other error is
+ * returned unchanged.
+ */
 export function readError(
   error: unknown,
   path: string,

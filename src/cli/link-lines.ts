@@ -3,7 +3,10 @@ import type { CliWords } from './text/index.ts';
 import { SERVE } from './definitions/serve.ts';
 import { publishedUrl } from './site.ts';
 
-/** The address at which a link opens: on the published site, or else where `serve` puts the page. */
+/**
+ * Returns the lines to print for a share link with the given URL fragment. The link points to the
+ * published site if one is configured, and otherwise to the local address of `serve`.
+ */
 export function linkLines(fragment: string | null, words: CliWords): string[] {
   if (fragment === null || !decodeLink(fragment).ok) return [words.swarm.noLink];
   const site = publishedUrl();

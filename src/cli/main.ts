@@ -3,9 +3,10 @@ import { commandsFor } from './commands.ts';
 import { runProgram } from './program.ts';
 import { NPM_RUN } from './usage.ts';
 
-/** Resolves to the exit code. */
+/** Runs the CLI from the repository's sources, as the npm scripts do. Resolves to the exit code. */
 export function main(argv: readonly string[], root: string): Promise<number> {
-  // In the repository, `npm start` serves the page and `npm run build` writes the site.
+  // Leave out `serve` and `export`. In the repository, `npm start` and `npm run build` do their
+  // jobs.
   const shared = commandsFor(`${root}/dist`).filter(
     ({ definition }) => !['serve', 'export'].includes(definition.name),
   );

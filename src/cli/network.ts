@@ -25,17 +25,21 @@ export const isLoopback = ({ address }: AddressInfo): boolean =>
 const urlOf = (address: string, port: number): string =>
   `http://${address.includes(':') ? `[${address}]` : address}:${port}/`;
 
-/** The URL for this computer. Wildcard addresses, which browsers refuse, become 127.0.0.1. */
+/**
+ * Returns the URL at which this computer can open the server. A wildcard address, which browsers
+ * refuse, is replaced with 127.0.0.1.
+ */
 export const ownUrl = (bound: AddressInfo): string =>
   urlOf(listensEverywhere(bound) ? '127.0.0.1' : bound.address, bound.port);
 
 /**
- * URLs at which other devices can reach this server, best candidate first. Empty unless it listens on all interfaces.
+ * Returns the URLs at which other devices can reach this server, best candidate first. The list is
+ * empty unless the server listens on all interfaces.
  */
 export function networkAddresses(bound: AddressInfo, interfaces: Interfaces): NetworkAddress[] {
   if (!listensEverywhere(bound)) return [];
   return Object.entries(interfaces)
-    .flatMap(([name, all = []]) => all.map((one) => ({ name, ...one })))
+    .flatMap(([name, all = []]) => all.map((info) => ({ name, ...info })))
     .filter(({ internal, address }) => !internal && !LINK_LOCAL.test(address))
     .filter(({ family }) => family === 'IPv4' || bound.family === 'IPv6')
     .map(({ name, address, family }) => ({

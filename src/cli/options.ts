@@ -1,4 +1,4 @@
-/** Reads the values of options. */
+/** Parses and validates the values of command-line options. */
 import { matcher, microsOf } from '../engine/internal.ts';
 import type { Micros, Run, Language } from '../engine/internal.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';

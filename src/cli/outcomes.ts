@@ -1,4 +1,7 @@
-/** The `outcomes` of `simulate --json`. */
+/**
+ * Builds the `outcomes` field of `simulate --json`, which counts how requests ended during the
+ * whole run and during its faults.
+ */
 import { reportedOutcomes } from '../engine/internal.ts';
 import type { Simulation, ReportedOutcomes } from '../engine/internal.ts';
 import { inMs } from './milliseconds.ts';

@@ -11,7 +11,7 @@ import { readAddress } from '../formats/link/address.ts';
 import type { Address } from '../formats/link/address.ts';
 import type { Site } from './site.ts';
 
-const isOurs = ({ page, fragment }: Address): boolean => page === '/' && fragment !== null;
+const isShareLink = ({ page, fragment }: Address): boolean => page === '/' && fragment !== null;
 
 const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
 
@@ -20,10 +20,13 @@ interface Representation {
   readonly headers: OutgoingHttpHeaders & { readonly ETag: string };
 }
 
-/** Returns a file's body and headers, gzipped if asked. (Browsers do not accept Brotli over plain HTTP.) */
-type Served = (gzip: boolean) => Representation;
+/**
+ * A function that returns a file's body and headers, gzipped on request. Brotli is not offered,
+ * because browsers do not accept it over plain HTTP.
+ */
+type ServedFile = (gzip: boolean) => Representation;
 
-function served(path: string, body: Buffer): Served {
+function createServedFile(path: string, body: Buffer): ServedFile {
   const hash = createHash('sha256').update(body).digest('base64url');
   const headers = {
     'Content-Type': contentTypeOf(path),
@@ -55,21 +58,22 @@ function acceptsGzip(header = ''): boolean {
  */
 export function pageServer(site: Site['files'], network: () => readonly string[]): Server {
   const files = new Map(
-    [...site].map(([name, body]) => [encodeURI(`/${name}`), served(`/${name}`, body)]),
+    [...site].map(([name, body]) => [encodeURI(`/${name}`), createServedFile(`/${name}`, body)]),
   );
   return createServer(({ method, url = '/', headers }, response) => {
     const [path = '/'] = url.split('?');
     const found =
       path === NETWORK_PATH
-        ? served(path, Buffer.from(JSON.stringify(network())))
+        ? createServedFile(path, Buffer.from(JSON.stringify(network())))
         : files.get(path.endsWith('/') ? `${path}index.html` : path);
     const file = found?.(acceptsGzip(headers['accept-encoding']));
     if (method !== 'GET' && method !== 'HEAD') {
       response.writeHead(405, { Allow: 'GET, HEAD' }).end();
     } else if (files.has(`${path}/index.html`)) {
       response.writeHead(301, { Location: `${path}/` }).end();
-    } else if (file === undefined && isOurs(readAddress(url))) {
-      // A mail filter has escaped the `#`, so the link arrived as a path.
+    } else if (file === undefined && isShareLink(readAddress(url))) {
+      // Redirect a share link whose `#` was escaped by a mail filter, which turned its fragment
+      // into a path.
       response.writeHead(302, { Location: `/#${readAddress(url).fragment}` }).end();
     } else if (file === undefined) {
       response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');

@@ -1,4 +1,6 @@
-/** Runs commander so that it returns its help and throws its errors, and neither prints nor exits. */
+/**
+ * Wraps commander so that it never prints or exits. Help text is returned, and errors are thrown.
+ */
 import { Command, CommanderError } from 'commander';
 import type { Language } from '../engine/internal.ts';
 import { HELP_OPTION } from './definitions/shared.ts';
@@ -7,6 +9,10 @@ import { languageOf } from './options.ts';
 import { UsageError } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
 
+/**
+ * The context of one invocation of the CLI. `write` collects help text, and `finish` receives the
+ * command's result.
+ */
 export interface Call {
   readonly language: Language;
   readonly invocation: CommandPrefix;

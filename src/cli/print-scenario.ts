@@ -16,7 +16,7 @@ export function scenarioText(run: Run): string {
   const timeline = playedInterventions(written.value, resolvedRun(run)).toSorted(
     (a, b) => a.at - b.at,
   );
-  const scenario = withPromisesOf(run, { ...written.value, timeline });
+  const scenario = withUpdatedGuarantees(run, { ...written.value, timeline });
   // Omit the scenario's strategies if one is in use or they are now invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
@@ -29,7 +29,7 @@ export function scenarioText(run: Run): string {
  * Updates each invariant's `guaranteedIn`, the list of consistency modes that guarantee it. Adds or removes the run's
  * mode, depending on whether the invariant is still guaranteed with the run's settings.
  */
-function withPromisesOf(run: Run, scenario: Scenario): Scenario {
+function withUpdatedGuarantees(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;
   const mode = modeOf(scenario);
   const atStart = simulateRun(run, 1).report.invariants;

@@ -39,7 +39,11 @@ function programCommand({ commands, root }: Program, call: Call) {
   return program;
 }
 
-/** Commander's own default command would take a misspelled command for an argument. */
+/**
+ * Rewrites the arguments so that they name a command, by inserting the default command or `--help`
+ * where needed. Commander's own default-command feature would treat a misspelled command as an
+ * argument.
+ */
 function withCommand(argv: readonly string[], defaultCommand?: string): readonly string[] {
   const [first = '-', ...rest] = argv;
   if (first === 'help') return [...rest, '--help'];
@@ -58,7 +62,8 @@ function exitOnClosedPipe(error: NodeJS.ErrnoException): void {
  * for bad input, or the command's own code. Any exception is a bug.
  */
 export async function runProgram(program: Program, argv: readonly string[]): Promise<number> {
-  // One process may run several commands, and needs the listener once.
+  // Remove the listener before adding it, so that it is registered only once if a process runs
+  // several commands.
   process.stdout.off('error', exitOnClosedPipe).on('error', exitOnClosedPipe);
   try {
     const result = await parsed(

@@ -1,4 +1,7 @@
-/** A test of a user's protocol as lines of text, in the page's own sentences. */
+/**
+ * Formats the result of testing a user's protocol as lines of text, using the same sentences as the
+ * web page.
+ */
 import type { Language } from '../engine/internal.ts';
 import type { CauseStep, ChallengeResult, Counterexample, FailingRun } from '../tools/model.ts';
 import { rowsOf } from '../tools/code/cause/layout.ts';
@@ -20,7 +23,11 @@ import { loadWords } from '../ui/text/load.ts';
 
 export const CODE_TEXT = { en, 'hi-Latn': hiLatn, hi };
 
-/** Of a run with more requests, only those that show the failure are listed, or the first of a calm. */
+/**
+ * The maximum number of requests to list. For a longer run, only the requests that show the failure
+ * are listed. If the failure is a lack of progress during a fault-free period, the first requests
+ * of that period are listed.
+ */
 const REQUESTS_MAX = 20;
 const INDENT = ' '.repeat(14);
 
@@ -58,7 +65,10 @@ function stepLines(telling: Telling, step: CauseStep): string[] {
   ];
 }
 
-/** What went wrong, the run's faults and requests, and the cause. `failure` is absent for an error in the code. */
+/**
+ * Returns lines that describe a failed run: what went wrong, the run's faults and requests, and the
+ * steps that caused the failure. `failure` is absent if the user's code threw an error.
+ */
 export async function failureLines(
   language: Language,
   failing: FailingRun,
@@ -80,7 +90,7 @@ export async function failureLines(
     ...requestEvents(text, words, run, listed),
   ]
     .toSorted((a, b) => a.at - b.at)
-    .map((one) => timed(one.at, one.sentence, wrong && one.request?.id === wrong.id));
+    .map((event) => timed(event.at, event.sentence, wrong && event.request?.id === wrong.id));
   const steps = rowsOf(failing).flatMap((row) =>
     row.kind === 'step'
       ? stepLines(telling, row.step)
@@ -97,6 +107,7 @@ export async function failureLines(
       ? ['', headings.cause({ count: cause.steps.length, total: cause.stepCount }), ...steps]
       : []),
   ];
-  // Names and messages are the user's text, which must not control the terminal.
+  // Replace control characters, because names and messages come from the user's code and could
+  // contain terminal escape sequences.
   return lines.map((line) => line.replaceAll(/\p{Cc}/gu, ' '));
 }

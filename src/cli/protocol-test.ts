@@ -18,7 +18,10 @@ import { createTaskRunner } from './tasks.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
-/** Without a challenge, only the search runs, with every kind of fault. */
+/**
+ * The input of a protocol test. If `challenge` is omitted, only the random search runs, with every
+ * kind of fault.
+ */
 type TestInput = Omit<ChallengeInput, 'challenge'> & { readonly challenge?: ChallengeId };
 
 const EFFORT = { min: 0.01, max: 100 };

@@ -37,6 +37,7 @@ import { inMs } from './milliseconds.ts';
 import { outcomesJson } from './outcomes.ts';
 import type { OutcomesJson } from './outcomes.ts';
 
+/** The result of one simulation, as `simulate --json` prints it. */
 export interface RunReport extends Findings {
   readonly scenario: string;
   readonly mode: Mode;
@@ -47,9 +48,15 @@ export interface RunReport extends Findings {
   readonly events: number;
   readonly traceHash: string;
   readonly operations: Measures['operations'];
-  /** Only for a whiteboard: the requests that still wait. They count as unanswered, as they do on the board. */
+  /**
+   * The number of requests that are still waiting, for a whiteboard run only. They count as
+   * unanswered, as they do on the whiteboard.
+   */
   readonly waiting?: number;
-  /** One outcome for each request, as the page counts them. `availability` and `consistency` may differ. */
+  /**
+   * The requests counted by outcome, with exactly one outcome per request, as on the web page. The
+   * numbers in `availability` and `consistency` may differ from these counts.
+   */
   readonly outcomes: OutcomesJson;
   readonly availability: {
     readonly overall: number | null;
@@ -143,7 +150,8 @@ export function simulateRun(
       availability: ended.availability,
       metrics: ended.metrics,
       readings: ended.readings,
-      // Messages wait for the user, so replicas that differ have not failed to converge.
+      // On a whiteboard, messages are delivered only when the user chooses. So if replicas differ,
+      // report convergence as unknown instead of violated.
       consistency: { ...consistency, eventual: consistency.converged ? 'ok' : 'unknown' },
     },
   };
@@ -306,8 +314,9 @@ function latencyOf(simulation: Simulation): RunReport['latencyMs'] {
 const WITHIN = [1, 2, 3, 5, 10];
 
 /**
- * Freshness of reads that start T ms after a write is acknowledged. `fresh.T` is the fraction that returned the
- * newest write, `fresh.T.within.K` the fraction that returned one of the K newest.
+ * Returns the freshness metrics of reads that start T ms after a write is acknowledged. `fresh.T`
+ * is the fraction that returned the newest write, and `fresh.T.within.K` is the fraction that
+ * returned one of the K newest.
  */
 function freshness({ history, scenario }: Simulation): [string, number][] {
   const reads = readBack(history, (client) => scenario.clients[client]?.follows?.after);

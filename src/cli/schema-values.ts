@@ -1,7 +1,10 @@
 import { valueDescriptions } from './text/schema-values.ts';
 import type { SchemaNode } from './schema-node.ts';
 
-/** A line for each value that the field allows, to follow its description. JSON Schema has no keyword for that. */
+/**
+ * Returns lines to append to a field's description, each explaining one of its allowed values. JSON
+ * Schema has no keyword for describing the values of an enum.
+ */
 export function valueLines(path: string, field: SchemaNode): string {
   const [, meanings] =
     Object.entries(valueDescriptions).find(([end]) => `.${path}`.endsWith(`.${end}`)) ?? [];

@@ -15,7 +15,9 @@ type Node = Record<string, unknown>;
 /** The generated JSON Schema names the recursive latency definition `0`. It is renamed to `latency`. */
 const LATENCY = { numbered: '0', named: 'latency' } as const;
 
-/** The text of `public/scenario.schema.json`. */
+/**
+ * Returns the JSON Schema of scenario files, which is the content of `public/scenario.schema.json`.
+ */
 export function scenarioJsonSchema(): string {
   // The JSON Schema omits cross-field and custom checks; only the engine enforces them.
   const { $schema, $defs, ...root } = toJsonSchema(scenarioSchema, {
@@ -72,8 +74,8 @@ function annotated(node: Node, path: string): Node {
     ...(isNode(additionalProperties) && {
       additionalProperties: annotated(additionalProperties, `${path}.*`),
     }),
-    ...(Array.isArray(oneOf) && { oneOf: oneOf.map((one: Node) => annotated(one, path)) }),
-    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((one: Node) => annotated(one, path)) }),
+    ...(Array.isArray(oneOf) && { oneOf: oneOf.map((variant: Node) => annotated(variant, path)) }),
+    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((variant: Node) => annotated(variant, path)) }),
   };
 }
 

@@ -24,7 +24,7 @@ export function serveCommand(
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));
     const { files, publicUrl } = readSite(folder, values['public-url'], words);
     // Recomputed for each request, because the machine may join a network after the server starts.
-    const network = () => networkAddresses(server.address() as AddressInfo, listed(interfaces));
+    const network = () => networkAddresses(server.address() as AddressInfo, listInterfaces(interfaces));
     const server: Server = pageServer(files, () => network().map(({ url }) => url));
     const bound = await listen(server, host, port, words);
     const address = ownUrl(bound);
@@ -37,7 +37,7 @@ export function serveCommand(
 }
 
 /** Lists the network interfaces. The result is empty on systems that forbid listing them, such as Android. */
-function listed(interfaces: () => Interfaces): Interfaces {
+function listInterfaces(interfaces: () => Interfaces): Interfaces {
   try {
     return interfaces();
   } catch {

@@ -11,7 +11,10 @@ export interface Site {
   readonly publicUrl: string | null;
 }
 
-/** Where the environment says that the site is published, if that is an address. */
+/**
+ * Returns the site's public URL from the environment variable, or null if the variable is unset or
+ * not a valid URL.
+ */
 export const publishedUrl = (): string | null =>
   parsePublicUrl(process.env[PUBLIC_URL_VARIABLE] ?? '');
 

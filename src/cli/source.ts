@@ -1,3 +1,7 @@
+/**
+ * Loads the run that a command-line argument names: a built-in scenario, a share link, or a file.
+ */
+
 import { existsSync } from 'node:fs';
 import { BUILT_IN } from '../course/content/systems/index.ts';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/internal.ts';
@@ -88,7 +92,10 @@ export async function fileRun(path: string, words: CliWords): Promise<Source> {
   return runInText(text, path, words);
 }
 
-/** `text` is the content of the file at `path`, which the caller has already read. */
+/**
+ * Parses a run from `text`, the content of the file at `path`. Throws a `UsageError` that lists the
+ * problems if the file is invalid.
+ */
 export function runInText(text: string, path: string, words: CliWords): Source {
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
@@ -116,7 +123,10 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
   };
 }
 
-/** The time by which all the user's recorded actions have ended. A client request ends at its deadline. */
+/**
+ * Returns the time by which all of the user's recorded actions have ended. A client request is
+ * taken to end at its deadline.
+ */
 function endOfInterventions(run: Run): Micros {
   const scenario = resolveScenario(run);
   const clients = scenario.ok ? scenario.value.clients : [];

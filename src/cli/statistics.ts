@@ -16,7 +16,10 @@ export interface Summary {
   max: number;
 }
 
-/** Quantiles across runs interpolate between the two nearest ranks. */
+/**
+ * Returns the mean, extremes and percentiles of the values, or null if there are none. Percentiles
+ * interpolate between the two nearest ranks.
+ */
 export function summarise(values: readonly number[]): Summary | null {
   if (values.length === 0) return null;
   const sorted = values.toSorted((a, b) => a - b);

@@ -27,7 +27,10 @@ export interface SwarmRequest {
   readonly profile: Profile;
   readonly firstSeed: number;
   readonly runs: number;
-  /** If set, ignore violations of other properties. Used to check that an injected bug violates this one. */
+  /**
+   * If set, violations of all other properties are ignored. This is used to check that an injected
+   * bug violates the expected property.
+   */
   readonly onlyProperty: string | undefined;
   /** Whether to build a share link to the first failing run. This is slow, because the run is shrunk first. */
   readonly linksFirstFailure: boolean;
@@ -59,7 +62,11 @@ function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, unti
   });
 }
 
-/** Runs the seeds in parallel. With `untilFound`, stops once the lowest failing seed is known. `shrunk` is the run that the link opens. */
+/**
+ * Simulates the requested seeds in parallel, and counts the failures. With `untilFound`, it stops
+ * as soon as the lowest failing seed is known. The result's `shrunk` is the minimised failing run,
+ * which the link opens.
+ */
 export async function swarmOf(
   request: SwarmRequest,
   untilFound: boolean,
@@ -89,7 +96,10 @@ export async function swarmOf(
   };
 }
 
-/** The minimised failing run, and when it breaks an invariant, or first violates linearizability, or else ends. */
+/**
+ * Minimises a failing run. Also returns the time at which the minimised run breaks an engine
+ * invariant or first violates linearizability, or its end time if it does neither.
+ */
 function shrink(failure: AssertedFailure): { readonly run: Run; readonly at: Micros } {
   if (failure.assertion) return shrinkBrokenInvariant(failure.run, failure.assertion);
   const run = shrinkFailure(failure);
@@ -104,7 +114,10 @@ function linkOf(run: Run, playhead: Micros): string | null {
   return link.ok ? link.value : null;
 }
 
-/** The stack's first line has the simulated time, the replica and the values. */
+/**
+ * Returns the lines that report a broken engine invariant: a message and the stack trace. The
+ * stack's first line already contains the simulated time, the replica and the values.
+ */
 export const brokenInvariantLines = (
   { invariant, facts, stack }: BrokenInvariant,
   { swarm: messages }: CliWords,

@@ -67,7 +67,7 @@ async function runSwarm({
   }
   if (values.table) {
     const bugs = BUGS.filter(
-      (each) => (!bug || each === bug) && (!protocol || each.protocol === protocol),
+      (candidate) => (!bug || candidate === bug) && (!protocol || candidate.protocol === protocol),
     );
     return bugTable(bugs, firstSeed, runs, json, words);
   }
@@ -105,11 +105,15 @@ function checkSearchOptions(
     throw new UsageError(usage.needs({ option: '--search', otherOption: '--protocol FILE.js' }));
 }
 
-/** Empty if the run is linearizable, and only failed to recover. */
+/**
+ * Returns lines that explain the linearizability violation in a minimised run. The list is empty if
+ * the run is linearizable and only failed to recover.
+ */
 async function shrunkLines(run: Run, language: Language): Promise<string[]> {
   const failure = counterexampleIn(run);
   if (!failure) return [];
-  // A random run has its faults in the scenario's timeline.
+  // Copy the faults from the scenario's timeline, where a random run keeps them, to
+  // `interventions`, where `failureLines` looks for them.
   const interventions = (run.scenario as Scenario).timeline;
   const failing = { ...failure, run: { ...run, interventions } };
   return ['', ...(await failureLines(language, failing, failure)), ''].map(forTerminal);

@@ -1,4 +1,7 @@
-/** `systems --demos`: a system's demos as text, with the captions and tables that the page shows. */
+/**
+ * Implements `systems --demos`. It prints a system's demos (its prepared runs) as text, with the
+ * same captions and tables as the web page.
+ */
 import {
   chaptersOf,
   planDemo,
@@ -13,7 +16,10 @@ import { withCountNames } from '../ui/text/scoreboard.ts';
 
 const MARKS = { must: ' ✗', goal: ' !', none: '' };
 
-/** `isComplete` is false if a step never fired. */
+/**
+ * Plays all of a system's demos and returns their transcript. `isComplete` is false if a demo never
+ * reached one of its steps.
+ */
 export function demoTranscript(
   input: Omit<DemoInput, 'demo'>,
   words: CliWords,

@@ -3,7 +3,10 @@ import { readingDescriptions, systemDescriptions } from './text/system-schema.ts
 import type { SchemaNode } from './schema-node.ts';
 import { valueLines } from './schema-values.ts';
 
-/** A demo's action and a variant's timeline entry have the fields of a scenario's timeline entry. */
+/**
+ * Matches the path of a demo's action or of a variant's timeline entry. Both have the same fields
+ * as a scenario's timeline entry, so they reuse its descriptions.
+ */
 const INTERVENTION = /^.*\.(action|timeline\[\])(?=\.)/;
 
 function descriptionOf(path: string, { properties = {} }: SchemaNode): string | undefined {
@@ -34,7 +37,7 @@ export function withDescriptions(node: SchemaNode, path = ''): SchemaNode {
     ...(typeof additionalProperties === 'object' && {
       additionalProperties: withDescriptions(additionalProperties, `${path}.*`),
     }),
-    ...(oneOf && { oneOf: oneOf.map((one) => withDescriptions(one, path)) }),
-    ...(anyOf && { anyOf: anyOf.map((one) => withDescriptions(one, path)) }),
+    ...(oneOf && { oneOf: oneOf.map((variant) => withDescriptions(variant, path)) }),
+    ...(anyOf && { anyOf: anyOf.map((variant) => withDescriptions(variant, path)) }),
   };
 }

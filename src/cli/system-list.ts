@@ -5,7 +5,7 @@ import type { CommandInput } from './define-command.ts';
 import type { SYSTEMS } from './definitions/systems.ts';
 import { UsageError, forTerminal } from './usage.ts';
 
-/** The output of `systems --list`. */
+/** Returns the output of `systems --list`. */
 export async function systemList(input: CommandInput<typeof SYSTEMS>): Promise<string> {
   const { values, positionals, language, words } = input;
   const [otherOption] = positionals;

@@ -40,11 +40,15 @@ function mapped(part: unknown, replace: (part: Node) => unknown): unknown {
   const fields = Object.entries(part).filter(([name]) => name !== '~standard');
   return (
     replace(part as Node) ??
-    Object.fromEntries(fields.map(([name, one]) => [name, mapped(one, replace)]))
+    Object.fromEntries(fields.map(([name, field]) => [name, mapped(field, replace)]))
   );
 }
 
-/** A scenario inside a system takes the file's `version`, so it is described field by field. */
+/**
+ * Returns the schema of the scenario inside a system file. It refers to the scenario schema field
+ * by field, because an inner scenario inherits the file's `version` and so must not require that
+ * field.
+ */
 function innerScenario(): Node {
   const { properties, required } = JSON.parse(scenarioJsonSchema()) as {
     properties: Record<string, Node>;
@@ -63,13 +67,20 @@ function innerScenario(): Node {
   };
 }
 
-/** The field of a demo or a reading that has a default. Only the engine checks that a product or ratio has its unit. */
+/**
+ * Returns the name of the field that has a default value in a demo (`from`) or in a metric
+ * (`unit`), or null for any other object. A product or ratio metric does need a `unit`, but only
+ * the engine checks that.
+ */
 function defaultedIn(fields: object): string | null {
   if ('steps' in fields) return 'from';
   return 'measure' in fields || 'op' in fields ? 'unit' : null;
 }
 
-/** The text of `public/system.schema.json`, which refers to the scenario's schema beside it. */
+/**
+ * Returns the JSON Schema of system files, which is the content of `public/system.schema.json`. It
+ * refers to `scenario.schema.json` in the same folder.
+ */
 export function systemJsonSchema(): string {
   const definitions: Node = { scenario: innerScenario() };
   const names = new Map<unknown, string>();
@@ -90,13 +101,13 @@ export function systemJsonSchema(): string {
       target: 'draft-2020-12',
       typeMode: 'input',
       ignoreActions: ['check', 'finite'],
-      overrideSchema: ({ valibotSchema: one, jsonSchema: json }) => {
-        if ('to' in one) return { $ref: String(one.to) };
+      overrideSchema: ({ valibotSchema: source, jsonSchema: json }) => {
+        if ('to' in source) return { $ref: String(source.to) };
         if (json.pattern === TIME_TEXT.source) return { $ref: 'scenario.schema.json#/$defs/time' };
         const defaulted = json.properties && defaultedIn(json.properties);
         if (defaulted && json.required)
           return { ...json, required: json.required.filter((name) => name !== defaulted) };
-        const isMeasure = one.type === 'variant' && 'key' in one && one.key === 'measure';
+        const isMeasure = source.type === 'variant' && 'key' in source && source.key === 'measure';
         return isMeasure ? { oneOf: mergedByMeasure(json.oneOf as Node[]) } : undefined;
       },
     });

@@ -1,4 +1,7 @@
-/** What `systems --starter` prints. It is kept as text, because its layout and comments are part of it. */
+/**
+ * The example system file that `systems --starter` prints. It is stored as a string to preserve its
+ * formatting and comments.
+ */
 export const STARTER = `{ // Edit this file, then drop it on the page. See "Make a system" in the manual.
   "version": 1,
   "scenario": {

@@ -21,7 +21,7 @@ export async function claimsOf(
   const inputs = seeds.flatMap((seed) => setups.map((setup) => [system, setup, seed] as const));
   const measured = (await runTasks('claims', inputs)).flat();
   return claims.map((claim) => {
-    const values = measured.flatMap((one) => one.get(claim.id) ?? []);
+    const values = measured.flatMap((valuesByClaim) => valuesByClaim.get(claim.id) ?? []);
     return { claim, evaluation: borneOut(claim, values) };
   });
 }

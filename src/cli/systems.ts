@@ -1,3 +1,9 @@
+/**
+ * The `systems` command. A system is a scenario modelled on a real service, and its claims give the
+ * ranges in which its metrics should lie. The command measures those claims, plays the system's
+ * demos, or prints the system as a file.
+ */
+
 import { existsSync } from 'node:fs';
 import { BUILT_IN_SYSTEMS } from '../course/content/systems/index.ts';
 import { loadText } from '../course/content/systems/load-text.ts';
@@ -62,13 +68,13 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
   );
   const stderr = warnings?.join('\n') || null;
   const isBuiltIn = !own || own.builtIn !== undefined;
-  const textOf = async ({ scenario, text }: SystemRecord, one: typeof language) =>
-    isBuiltIn ? loadText(own?.builtIn ?? scenario.name, one) : textIn(text, one);
+  const textOf = async ({ scenario, text }: SystemRecord, textLanguage: typeof language) =>
+    isBuiltIn ? loadText(own?.builtIn ?? scenario.name, textLanguage) : textIn(text, textLanguage);
   if (values['all-languages'] && !values.print) throw new UsageError(words.usage.printsSystem);
   if (values.print) {
     if (what === undefined) throw new UsageError(words.usage.printsSystem);
     const languages = values['all-languages'] ? LINK_LANGUAGES : [language];
-    const texts = languages.map(async (one) => [one, await textOf(chosen[0]!, one)] as const);
+    const texts = languages.map(async (textLanguage) => [textLanguage, await textOf(chosen[0]!, textLanguage)] as const);
     const text = chosen[0]!.text ?? (isBuiltIn ? Object.fromEntries(await Promise.all(texts)) : {});
     return {
       text: systemText({ ...chosen[0]!, ...(Object.keys(text).length > 0 && { text }) }),

@@ -1,4 +1,7 @@
-/** The command line's tasks, and the worker threads that run them, one a core. */
+/**
+ * Defines the CLI's background tasks, and runs them on a pool of worker threads with one thread per
+ * core.
+ */
 import {
   createTaskCache,
   SHARED_TASKS,
@@ -23,7 +26,10 @@ import { gradeBatch } from '../course/homework/formats/grade.ts';
 import { measureBatchRun } from './batch-run.ts';
 import { showProgress } from './usage.ts';
 
-/** The search of `swarm --scenario`. A broken invariant ends it, and is its last result. */
+/**
+ * Runs the search of `swarm --scenario`. If the engine breaks one of its own invariants, the search
+ * yields that failure as its last result and stops.
+ */
 function* assertedBreak(question: TaskInput<typeof SHARED_TASKS.break>) {
   const search = SHARED_TASKS.break(question);
   for (;;) {
@@ -63,14 +69,20 @@ const openWorker: OpenTaskWorker = (onReply, onCrash) => {
 export const createTaskRunner = (keepAlive = false) =>
   new TaskRunner<Tasks>({ openWorker, maxWorkers: availableParallelism(), keepAlive });
 
-/** Returns the results in the order of `inputs`. `progress` turns the count done so far into a status line. */
+/**
+ * Runs the named task on each input in parallel, and returns the results in the order of `inputs`.
+ * `progress` formats the number of results so far as a status line.
+ */
 export type RunTasks = <Name extends keyof Tasks>(
   name: Name,
   inputs: readonly TaskInput<Tasks[Name]>[],
   progress?: (results: number) => string,
 ) => Promise<TaskResult<Tasks[Name]>[][]>;
 
-/** Lets `work` run one list of tasks after another on the same workers, whose code then stays compiled. */
+/**
+ * Calls `work` with a function that runs tasks on a shared pool of workers. Reusing the workers
+ * across several batches keeps their code JIT-compiled.
+ */
 async function withWorkers<T>(work: (run: RunTasks) => Promise<T>): Promise<T> {
   const runner = createTaskRunner(true);
   try {
@@ -95,7 +107,11 @@ if (!isMainThread && workerData === ROLE) {
   });
 }
 
-/** Runs whatever `measure` needs, and returns its final value. */
+/**
+ * Computes a value that depends on the results of background tasks. It calls `measure`, runs the
+ * tasks that `measure` requested through `need`, and repeats until no result is missing. Returns
+ * the value of the last call.
+ */
 export const measured = <Value>(
   measure: (need: Need) => Value,
   progress: (done: number, total: number) => string,

@@ -1,3 +1,5 @@
+/** Formats the results of `simulate` as plain text. */
+
 import { overall } from '../engine/internal.ts';
 import type { Scenario } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
@@ -11,7 +13,10 @@ const whole = new Intl.NumberFormat('en-IN', { maximumFractionDigits: 0 });
 const count = (value: number): string => whole.format(value);
 const percent = (share: number | null): string | null =>
   share === null ? null : `${(share * 100).toFixed(1)} %`;
-/** Formats as seconds, rounded to the millisecond to avoid float tails like 12.674950999999998. */
+/**
+ * Formats milliseconds as seconds, rounded to the millisecond to avoid floating-point noise such as
+ * 12.674950999999998.
+ */
 const seconds = (millis: number): string => String(Math.round(millis) / 1000);
 const ms = (value: number | null): string => (value === null ? '-' : `${value.toFixed(1)} ms`);
 

@@ -57,7 +57,10 @@ export function warningsOf(
 
 const MAX_LISTED_INTERVENTIONS = 10;
 
-/** Words the interventions that did nothing or went wrong, each with its line if it comes from a file's timeline. */
+/**
+ * Returns warnings about the interventions (faults and other scheduled actions) that had no effect
+ * or went wrong. A warning includes a line number if the intervention comes from a file's timeline.
+ */
 export function interventionWarningsOf(
   { interventionWarnings: all = [] }: Pick<Findings, 'interventionWarnings'>,
   { run, locationOf }: Pick<Source, 'run' | 'locationOf'>,
@@ -86,7 +89,8 @@ export function interventionWarningsOf(
 function scenarioWarningsIn(run: Run): readonly ScenarioWarning[] {
   const written = writtenScenario(run);
   const all = written.ok ? [...scenarioWarnings(written.value), ...unusedFieldWarnings(run)] : [];
-  // The page writes a whiteboard's scenario, so the user has set only what the run's settings name.
+  // For a whiteboard run, warn only about fields that the run's settings change. The app generates
+  // the rest of a whiteboard's scenario, so the user is not responsible for it.
   const isSet = ({ path }: ScenarioWarning) =>
     run.settings.some((setting) => `${path}.`.startsWith(`${setting.path}.`));
   return isBoardRun(run) ? all.filter(isSet) : all;
@@ -112,8 +116,8 @@ function modeIgnored(
   const byOption = new Set(set.map((text) => text.split('=')[0]));
   const explicitLevels = services.flatMap(([id, service]) => {
     const { hosts, initial } = service;
-    const [own, preset] = [service, { mode, hosts, initial }].map((each) =>
-      resolveService(id, each),
+    const [own, preset] = [service, { mode, hosts, initial }].map((definition) =>
+      resolveService(id, definition),
     );
     return LEVELS.filter((level) => own![level] !== preset![level])
       .map((level) => [`services.${id}.${level}`, own![level]] as const)
@@ -160,7 +164,11 @@ function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[]
   );
 }
 
-/** Only for a user's own scenario, whose gaps the user can change. */
+/**
+ * Returns advice about requests that a client gave up on in order to send its next request.
+ * Built-in scenarios get no advice, because users can change the gaps between requests only in
+ * their own scenarios.
+ */
 export const abandonedWarnings = (
   { abandoned }: Pick<Findings, 'abandoned'>,
   run: Run,

@@ -7,7 +7,8 @@ export type CsvCell = string | number | null;
 export type Table = readonly (readonly CsvCell[])[];
 
 /**
- * Merges the runs' tables, adding a first column (`heading`) that names each row's run. A single table is unchanged.
+ * Merges the tables of several runs, adding a first column called `heading` that names each row's
+ * run. If there is only one table, it is returned unchanged.
  */
 export function mergeTables(
   heading: string,
@@ -26,9 +27,11 @@ export function mergeTables(
 /** Serialises a table, with a byte order mark so that spreadsheets detect UTF-8. */
 export function csvOf(rows: Table): string {
   const text = Papa.unparse([...rows], {
-    // Names in a shared run are untrusted, and a spreadsheet would run one that looks like a formula.
+    // Escape cells that look like formulas. Names in a shared run are untrusted, and a spreadsheet
+    // would execute them.
     escapeFormulae: true,
-    // Spreadsheets may also split at semicolons and tabs, which would make a formula of the end of `a;=1+1`.
+    // Quote cells that contain a semicolon or a tab. Some spreadsheets split at those characters,
+    // which would turn the end of `a;=1+1` into a formula.
     quotes: (cell) => /[;\t]/.test(String(cell)),
   });
   return `\uFEFF${text}\r\n`;

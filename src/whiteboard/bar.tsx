@@ -1,4 +1,4 @@
-/** The controls below the diagram. */
+/** The controls below the whiteboard's diagram. */
 import { useEffect, useRef } from 'react';
 import { isAlike } from '../formats/lesson/exercise-rules.ts';
 import { LinkButton, QuietButton } from '../ui/kit/buttons.tsx';
@@ -114,7 +114,10 @@ function BoardMenu() {
   );
 }
 
-/** A puzzle is about choosing the order, so it has no Deliver all. */
+/**
+ * Returns whether "Deliver all" is available. It never is in a puzzle, where the task is to choose
+ * the order of delivery.
+ */
 function useCanDeliver(): boolean {
   const { offers, puzzle } = useBoard().view;
   return !puzzle && offers.actions.some(({ kind }) => kind === 'deliver');
@@ -164,7 +167,7 @@ export function Bar() {
 function MessageList() {
   const { view } = useBoard();
   const { messages } = view.offers;
-  // Those of the latest step come first, since the list scrolls.
+  // Sort the newest messages first, so that they are visible without scrolling.
   const sentAt = new Map(view.diagram.messages.map((message) => [message.id, message.sentAt]));
   const current = messages
     .filter(({ isLate }) => !isLate)
@@ -179,8 +182,12 @@ function MessageList() {
   );
 }
 
-/** Tapping an envelope can only deliver it. So outside puzzles, every message is also listed with a Drop button. */
-function BesideEnvelopes() {
+/**
+ * Lists messages below a diagram that draws them as envelopes. Tapping an envelope can only deliver
+ * its message, so every message is also listed here with a Drop button. A puzzle lists only the
+ * messages that have no envelope.
+ */
+function MessagesBelowEnvelopes() {
   const { view, text } = useBoard();
   const { messages } = view.offers;
   if (!view.puzzle) return <MoreMessages messages={messages} label={text.allMessages} />;
@@ -188,7 +195,10 @@ function BesideEnvelopes() {
   return <MoreMessages messages={messages.filter((message) => !drawn.includes(message))} />;
 }
 
-/** On a small screen: the hint, and below it whichever of a choice, the steps and the messages is due. */
+/**
+ * The panel below the diagram on a small screen. It shows the hint, followed by the targets of an
+ * unfinished action, the step slider or the waiting messages, depending on what the user is doing.
+ */
 export function Tray() {
   const { board, view, text, isDown } = useBoard();
   const { choice, candidate, isSearchOpen } = useBoardState((state) => state);
@@ -214,7 +224,7 @@ export function Tray() {
       {!choice && !isStepping && (
         <div ref={list} className="board-list">
           <FoundRequests />
-          {isDown ? <BesideEnvelopes /> : <MessageList />}
+          {isDown ? <MessagesBelowEnvelopes /> : <MessageList />}
           {offersSearch && (
             <LinkButton onClick={() => board.showSearch(true)}>{text.search.title}</LinkButton>
           )}

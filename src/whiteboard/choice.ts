@@ -1,4 +1,8 @@
-/** What the user has begun and must complete with a further press: a request's client and replica, or a cut's place. */
+/**
+ * Models an action that the user has started on the whiteboard and must complete with another
+ * click, for example by choosing the client and replica of a request, or the position of a
+ * partition.
+ */
 import { isAlike } from '../formats/lesson/exercise-rules.ts';
 import type { ClientRequest } from '../engine/internal.ts';
 import type { ActionOf, BoardAction } from './model.ts';
@@ -7,13 +11,13 @@ import type { BoardView } from './model/viewer.ts';
 export type Choice =
   | { readonly kind: 'request'; readonly request: ClientRequest; readonly client?: string }
   | { readonly kind: 'resend'; readonly client: string }
-  /** An arrow that was drawn from a client to a replica. The request is left to choose. */
+  /** The user has drawn an arrow from a client to a replica, and must still choose the request. */
   | { readonly kind: 'arrow'; readonly client: string; readonly replica: string }
   | { readonly kind: 'cut' };
 
 export type ClientAction = ActionOf<'request' | 'resend'>;
 
-/** The actions on offer that complete the choice. */
+/** Returns the available actions that would complete the user's partial choice. */
 export function actionsFor(view: BoardView, choice: Choice): ClientAction[] {
   if (choice.kind === 'arrow')
     return mainRequests(view)
@@ -26,13 +30,20 @@ export function actionsFor(view: BoardView, choice: Choice): ClientAction[] {
   return view.offers.actions.filter((action): action is ClientAction => isChosen(action));
 }
 
-/** The cuts between two neighbouring replicas. Each side is the lanes before the cut. */
+/**
+ * Returns the available partitions between two neighbouring replicas. The `side` of each lists the
+ * diagram's lanes that come before the partition.
+ */
 export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'cut'>[] =>
   offers.actions
     .filter((action) => action.kind === 'cut')
     .filter(({ side }) => side[0] === diagram.lanes[0]!.id);
 
-/** The requests that have buttons of their own. Read turns to another key while that alone is in use. */
+/**
+ * Returns the write and the read that have their own buttons. Both use the key `x`, except that the
+ * read uses another key if the board's requests have used only other keys. A puzzle gets one
+ * request of each kind that it offers.
+ */
 export function mainRequests({ offers, verdicts, puzzle }: BoardView): ClientRequest[] {
   const keys = verdicts.requests.map(({ op }) => op.key);
   const readKey = keys.includes('x') ? 'x' : (keys[0] ?? 'x');

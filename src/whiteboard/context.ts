@@ -1,4 +1,4 @@
-/** What every part of the page draws from. */
+/** The React context that gives every component of the whiteboard page its state and texts. */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { BoardView } from './model/viewer.ts';
@@ -11,9 +11,12 @@ export interface BoardContext {
   readonly board: Whiteboard;
   readonly view: BoardView;
   readonly text: BoardMessages;
-  /** The name of a client or a replica. */
+  /** Returns the display name of a client or a replica, given its id. */
   readonly nameOf: (lane: string) => string;
-  /** True where the controls stand below the diagram, and not at its lanes' ends. */
+  /**
+   * True on a small screen, where the controls are below the diagram instead of at the ends of its
+   * lanes.
+   */
   readonly isCompact: boolean;
   /** True on a phone, where the diagram's time axis is vertical and waiting messages are drawn as envelopes. */
   readonly isDown: boolean;
@@ -28,7 +31,10 @@ export const useBoard = (): BoardContext => use(Board)!;
 export const useBoardState = <T>(select: (state: BoardState) => T): T =>
   useStore(useBoard().board.store, select);
 
-/** Makes the choice. If its client asks all replicas itself, or a puzzle names one, nothing is left to choose. */
+/**
+ * Starts a choice. If there is no replica to pick, because the client contacts all replicas itself
+ * or a puzzle fixes the replica, the action is performed immediately.
+ */
 export function begin({ board, view }: BoardContext, choice: Choice): void {
   const [first] = 'client' in choice ? actionsFor(view, choice) : [];
   if (first && (first.replica === undefined || view.puzzle)) board.act(first);

@@ -1,4 +1,4 @@
-/** The board's space-time diagram, with the controls that stand in it. */
+/** The whiteboard's space-time diagram, with the controls that are overlaid on it. */
 import { useMemo, useRef } from 'react';
 import type { CSSProperties } from 'react';
 import { PLAIN_BOARD_KEYS } from './model.ts';
@@ -16,8 +16,11 @@ import { ValueEditors } from './rename.tsx';
 import { Sketch } from './sketch.tsx';
 import { Targets } from './targets.tsx';
 
-/** In rem. The type gives way as the arrows multiply, or it would leave them no room. */
-const mostFontFor = (arrows: number): number =>
+/**
+ * Returns the maximum font size, in rem, for a diagram with this many arrows. The font shrinks as
+ * arrows are added, to leave room for them.
+ */
+const maxFontRem = (arrows: number): number =>
   Math.min(1.375, Math.max(0.875, 1.7 - 0.025 * arrows));
 
 function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsPerRem: number }) {
@@ -81,7 +84,7 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
         hasHeadings={false}
         related={pointed === null ? undefined : { [pointed]: 'selected' }}
         {...(!isSlide && {
-          mostFontPx: mostFontFor(messages.length) * remPx,
+          mostFontPx: maxFontRem(messages.length) * remPx,
           endRoomPx: (isDown ? envelopeRoom(view) : isCompact ? 0 : END_ROOM) * remPx,
           laneControl,
           overlay: overlayAt(remPx),

@@ -1,4 +1,7 @@
-/** On a phone, each waiting message is an envelope at the end of its receiver's lane. A tap delivers it. */
+/**
+ * On a phone, draws each undelivered message as an envelope at the end of its receiver's lane in
+ * the diagram. Tapping the envelope delivers the message.
+ */
 import type { Layout } from '../ui/diagram/layout.ts';
 import { colourOf } from '../ui/diagram/plot.tsx';
 import { useBoard } from './context.ts';
@@ -6,19 +9,26 @@ import { envelopeParts, messageParts } from './labels.ts';
 import type { WaitingMessage } from './model.ts';
 import type { BoardView } from './model/viewer.ts';
 
-/** In rem, as in the stylesheet. */
+/** The height of a row of envelopes, in rem. It must match the stylesheet. */
 const ROW = 2.375;
+/** The height of the lines that connect the diagram to the envelopes, in rem. */
 const CONNECTOR = 0.625;
-/** The most envelopes in one lane. The list below the picture has the others. */
+/**
+ * The maximum number of envelopes in one lane. Further messages appear in the list below the
+ * diagram.
+ */
 const MAX_ROWS = 3;
 
-/** By lane, the latest messages that wait for it. Those whose request has ended get no envelope. */
+/**
+ * Returns, for each lane, the latest messages that are waiting to be delivered to it. A message
+ * whose request has already ended gets no envelope.
+ */
 export function envelopesByLane({ offers, diagram }: BoardView): WaitingMessage[][] {
   const current = offers.isFull ? [] : offers.messages.filter(({ isLate }) => !isLate);
   return diagram.lanes.map(({ id }) => current.filter(({ to }) => to === id).slice(-MAX_ROWS));
 }
 
-/** The room that the envelopes take below the lanes, in rem. */
+/** Returns the height that the envelopes need below the lanes, in rem. */
 export function envelopeRoom(view: BoardView): number {
   const rows = Math.max(...envelopesByLane(view).map(({ length }) => length));
   return rows === 0 ? 0 : CONNECTOR + ROW * rows;
@@ -55,7 +65,7 @@ export function Envelopes({ layout }: { readonly layout: Layout }) {
   const byLane = envelopesByLane(view);
   const ids = new Set(byLane.flat().map(({ id }) => id));
   if (ids.size === 0) return null;
-  // Each waiting message's dotted line is continued to the envelopes of its receiver.
+  // Extend each waiting message's dotted line to the envelopes of its receiver.
   const connectors = layout.messages
     .filter(({ message }) => ids.has(message.id))
     .map(({ message, end }) => `M${end[1]} 0L${layout.acrossOf(message.to)} 1`);

@@ -1,4 +1,7 @@
-/** Leads a first visitor from the opening board through a cut to a stale read, and then to CP. */
+/**
+ * Guides a first-time user of the whiteboard: from the initial write, to partitioning the network,
+ * to a stale read, and then to switching to CP.
+ */
 import { isAlike } from '../formats/lesson/exercise-rules.ts';
 import { DEFAULT_BOARD_SETTINGS } from './model.ts';
 import type { BoardView } from './model/viewer.ts';

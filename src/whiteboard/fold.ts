@@ -1,11 +1,17 @@
-/** Leaves the routine messages and the idle clients out of the picture for a slide. */
+/**
+ * Simplifies the whiteboard's diagram for export as a slide, by hiding routine messages and idle
+ * clients.
+ */
 import type { Diagram, DiagramMessage } from '../engine/internal.ts';
 import type { MessagePurpose } from './model.ts';
 import type { BoardView } from './model/viewer.ts';
 
 const ROUTINE_WHILE_WAITING: readonly MessagePurpose[] = ['heartbeat', 'ack', 'commit', 'entries'];
 
-/** True if the picture shows what the message's arrival did: a mark on its receiver, or an answer that leaves there. */
+/**
+ * Returns whether the diagram shows an effect of the message's arrival: a mark on the receiver's
+ * lane, or a reply that the receiver sends to a client at that moment.
+ */
 function hasVisibleEffect({ marks, messages, lanes }: Diagram, { to, endsAt }: DiagramMessage) {
   return (
     marks.some(({ lane, at }) => lane === to && at === endsAt) ||
@@ -20,8 +26,9 @@ function hasVisibleEffect({ marks, messages, lanes }: Diagram, { to, endsAt }: D
 }
 
 /**
- * Folds the heartbeats and the acknowledgements between replicas, unless they are the point. One is the point if the user
- * dropped it, or if its effect is drawn. Nothing is known about the messages of a user's protocol, so they all stay.
+ * Hides the heartbeats and acknowledgements between replicas. Such a message is kept if the user
+ * dropped it, or if its effect is drawn. With a user-written protocol all messages are kept,
+ * because their purpose is unknown.
  */
 function withoutRoutine({ diagram, offers, settings }: BoardView): Diagram {
   if (settings.mode === 'custom') return diagram;
@@ -43,7 +50,8 @@ function withoutIdleClients(diagram: Diagram): Diagram {
     [...diagram.requests, ...diagram.marks].some((part) => part.lane === lane) ||
     diagram.messages.some(({ from, to }) => from === lane || to === lane);
   const retained = [...diagram.lanes.keys()].filter(isUsed);
-  // A cut is stored as the lane that it follows. If that lane is removed, the cut follows the nearest earlier lane.
+  // Map an old lane index to its new index. A partition is stored as the lane that it follows; if
+  // that lane is removed, the partition follows the nearest earlier lane.
   const moved = (lane: number): number => retained.findLastIndex((other) => other <= lane);
   const faults = diagram.faults
     .map((fault) => ({ ...fault, lane: fault.lane === null ? null : moved(fault.lane) }))

@@ -1,12 +1,18 @@
-/** Follows a pointer, and drags a request from its button to a replica. */
+/**
+ * Pointer gestures on the whiteboard: tracking a drag, and dragging a request from its button onto
+ * a replica.
+ */
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { actionsFor } from './choice.ts';
 import type { Choice } from './choice.ts';
 import type { BoardContext } from './context.ts';
 
-const LEAST_DRAG_PX = 12;
+const MIN_DRAG_PX = 12;
 
-/** Calls `onEnd` with null if the browser has taken the pointer, as for scrolling. */
+/**
+ * Tracks the pointer until it is released. `onEnd` receives null if the browser cancels the
+ * gesture, for example to scroll.
+ */
 export function follow(
   onMove: (event: PointerEvent) => void,
   onEnd: (event: PointerEvent | null) => void,
@@ -34,7 +40,7 @@ export function dragToReplica(
   follow(
     (event) => {
       const distance = Math.hypot(event.clientX - start.clientX, event.clientY - start.clientY);
-      if (isDragged || distance < LEAST_DRAG_PX || button.contains(elementAt(event))) return;
+      if (isDragged || distance < MIN_DRAG_PX || button.contains(elementAt(event))) return;
       isDragged = true;
       board.choose(choice);
     },
@@ -42,7 +48,7 @@ export function dragToReplica(
       if (!isDragged) return;
       const replica =
         event && elementAt(event)?.closest('[data-replica]')?.getAttribute('data-replica');
-      const action = actionsFor(view, choice).find((one) => one.replica === replica);
+      const action = actionsFor(view, choice).find((candidate) => candidate.replica === replica);
       if (action) board.act(action);
       else board.choose(null);
     },

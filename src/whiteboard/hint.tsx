@@ -1,4 +1,4 @@
-/** The line that says what to press next, or what has just happened. */
+/** The whiteboard's hint line, which suggests what to do next or reports what has just happened. */
 import type { ReactNode } from 'react';
 import { BOARD_LIMITS } from './model.ts';
 import type { ProtocolProblem } from '../engine/internal.ts';
@@ -69,7 +69,7 @@ function useHint(): readonly [hint: string, offer?: Offer] {
   if (notice) return [hints[notice.kind]];
   if (full) return [full];
   const firstStep = !hidesResults && nextFirstStep(view);
-  // A small screen keeps the modes in a menu.
+  // Offer a CP button on a small screen, where the mode selector is hidden in a menu.
   if (firstStep === 'afterRead' && isCompact)
     return [hints.afterRead, ['CP', () => board.set({ mode: 'cp' })]];
   if (firstStep) return [hints[firstStep]];
@@ -90,7 +90,9 @@ function SpareClients() {
   );
 }
 
-/** The children stand beside it, unless it has a button of its own. */
+/**
+ * Shows the current hint. `children` are rendered next to it, unless the hint has its own button.
+ */
 export function Hint({ children }: { readonly children?: ReactNode }) {
   const [hint, offer] = useHint();
   const notice = useBoardState((state) => state.notice);

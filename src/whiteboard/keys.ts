@@ -1,10 +1,16 @@
-/** Escape, Undo's usual key, and a clicker's keys, which step through the board. */
+/**
+ * The whiteboard's keyboard shortcuts: Escape, Ctrl+Z for undo, and Page Up and Page Down (as sent
+ * by a presentation clicker) to step through the board.
+ */
 import { useEffect } from 'react';
 import { useApp, useShell } from '../ui/kit/context.ts';
 import { takeKeys } from '../ui/kit/keys.ts';
 import type { Whiteboard } from './state.ts';
 
-/** A text field has its own undo, and its own use for Escape. */
+/**
+ * Returns whether the event target is a text field. Shortcuts are ignored there, because a text
+ * field handles undo and Escape itself.
+ */
 const isTextField = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches('textarea, input[type=text]');
 
@@ -28,7 +34,7 @@ export function useBoardKeys(board: Whiteboard): void {
       event.preventDefault();
       action();
     };
-    // The presenter's view looks the steps up there.
+    // Register the step keys with the screen's store too, where the presenter view looks them up.
     const release = takeKeys(screen, steps);
     document.addEventListener('keydown', onKeyDown);
     return () => {

@@ -1,4 +1,4 @@
-/** Puts a board's actions and waiting messages into words. */
+/** Builds the display text for the whiteboard's actions and undelivered messages. */
 import type { ClientRequest, Operation } from '../engine/internal.ts';
 import type { BoardAction, WaitingMessage } from './model.ts';
 import { list, rupees, wholeSeconds } from '../ui/text/format.ts';
@@ -37,13 +37,19 @@ export function writeText(context: BoardContext, op: Operation): string {
   return `${key} ${op.change.kind === 'pay' ? '−' : '+'} ${amountText(op.key, op.change.amount)}`;
 }
 
-/** A read, or a request that is passed on, belongs to its client. Any other message belongs to its sender. */
+/**
+ * Returns the id of the client or replica to name on a message. A read or a forwarded request is
+ * attributed to its client, and any other message to its sender.
+ */
 function ownerOf({ view }: BoardContext, { purpose, request, from }: WaitingMessage): string {
   const client = view.verdicts.requests.find(({ id }) => id === request)?.client;
   return (['read', 'forward'].includes(purpose) && client) || from;
 }
 
-/** The two short lines on a message's envelope. An amount of money needs no key, which would not fit. */
+/**
+ * Returns the two short lines of text on a message's envelope. An amount of money is shown without
+ * its key, which would not fit.
+ */
 export function envelopeParts(context: BoardContext, message: WaitingMessage) {
   const { text, nameOf } = context;
   const { purpose, values, writes, kind } = message;
@@ -72,19 +78,25 @@ function contentOf(context: BoardContext, message: WaitingMessage): string {
   return text.message({ name: nameOf(ownerOf(context, message)), purpose });
 }
 
-/** What the message says. Where another that waits for the same receiver says the same, also whom it is from. */
+/**
+ * Returns the description of a message and the name of its receiver. The description also names the
+ * sender if another sender has a message with the same description waiting for that receiver.
+ */
 export function messageParts(context: BoardContext, message: WaitingMessage) {
   const { view, text, nameOf } = context;
   const content = contentOf(context, message);
   const hasTwin = view.offers.messages.some(
-    (one) =>
-      one.to === message.to && one.from !== message.from && contentOf(context, one) === content,
+    (other) =>
+      other.to === message.to && other.from !== message.from && contentOf(context, other) === content,
   );
   const what = hasTwin ? text.from({ content, name: nameOf(message.from) }) : content;
   return { what, to: nameOf(message.to) };
 }
 
-/** The action as its own lane's menu words it, without the lane's name. */
+/**
+ * Returns the label of an action for the menu of its client or replica. The label does not repeat
+ * that client's or replica's name.
+ */
 export function actionLabel(context: BoardContext, action: BoardAction): string {
   const { text, nameOf, view } = context;
   switch (action.kind) {
@@ -126,7 +138,7 @@ export function actionLabel(context: BoardContext, action: BoardAction): string 
   }
 }
 
-/** The last step on show, with its number. */
+/** Returns the number and description of the step that is currently shown. */
 export function stepLabel(context: BoardContext): string {
   const { view, text, nameOf } = context;
   const action = view.actions[view.step - 1];

@@ -3,7 +3,10 @@ import { LinkButton } from '../ui/kit/buttons.tsx';
 import { useShell } from '../ui/kit/context.ts';
 import { useBoard } from './context.ts';
 
-/** Leads from the verdict to the weaker consistency models, once a request has been answered. */
+/**
+ * A link next to the consistency verdict that opens the list of all consistency models. It appears
+ * once a request has been answered.
+ */
 export function LadderLink() {
   const { app } = useShell();
   const { view, text } = useBoard();

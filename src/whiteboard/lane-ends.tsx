@@ -1,4 +1,7 @@
-/** On a wide screen, the controls at the lanes' ends: each client's requests, and each waiting message. */
+/**
+ * The controls at the right-hand ends of the diagram's lanes on a wide screen: the request buttons
+ * of each client, and the buttons of each undelivered message.
+ */
 import type { CSSProperties } from 'react';
 import { isAlike } from '../formats/lesson/exercise-rules.ts';
 import { QuietButton } from '../ui/kit/buttons.tsx';
@@ -10,8 +13,9 @@ import { requestLabel } from './labels.ts';
 import { MessageRow, MoreMessages } from './messages.tsx';
 import { stacked } from './stack.ts';
 
-/** In rem, as in the stylesheet. */
+/** The width reserved for the controls, in rem. It must match the stylesheet. */
 export const END_ROOM = 18;
+/** The height of a row of buttons, in rem. */
 const ROW = 2.25;
 
 function ClientButtons({
@@ -69,7 +73,7 @@ export function LaneEnds({
   const row = ROW * emsPerRem;
   const height = pitch * lanes.length;
   const at = (across: number): CSSProperties => ({ top: `${(100 * across) / height}%` });
-  // The messages share the room between the first client and the second.
+  // Place the message rows in the vertical space between the first and the second client's lanes.
   const second = lanes.findIndex(({ kind }, lane) => lane > 0 && kind === 'client');
   const least = acrossOf(0) + row;
   const most = second < 0 ? height - row / 2 : acrossOf(second) - row;

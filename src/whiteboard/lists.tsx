@@ -1,4 +1,7 @@
-/** The lists of the stories and the puzzles. Their words are fetched when one is opened. */
+/**
+ * The whiteboard's collapsible lists of stories (short lessons) and puzzles. A list's titles are
+ * loaded when the user expands it.
+ */
 import { useEffect, useRef, useState } from 'react';
 import { PUZZLE_IDS } from './puzzles/index.ts';
 import { loadPuzzleText } from './puzzles/text/load.ts';

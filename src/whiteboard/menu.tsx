@@ -1,4 +1,7 @@
-/** The menus of a client and of a replica, which open from the lane's name. */
+/**
+ * The action menu of a client or a replica. It opens from the name on that client's or replica's
+ * lane in the diagram.
+ */
 import type { ReactNode } from 'react';
 import { isAlike } from '../formats/lesson/exercise-rules.ts';
 import type { DiagramLane } from '../engine/internal.ts';
@@ -11,7 +14,11 @@ import type { BoardContext } from './context.ts';
 import { actionLabel } from './labels.ts';
 import { LaneNameField, WriteWord } from './rename.tsx';
 
-/** A request is listed once, since its replica is chosen next. A key is offered for reading once it is in use. */
+/**
+ * Returns the actions for a lane's menu. Each request is listed once instead of once per replica,
+ * because the user chooses the replica afterwards. A read is listed only for `x` and for keys that
+ * are already in use.
+ */
 function actionsOf({ view, isCompact }: BoardContext, lane: string): BoardAction[] {
   const inView = isCompact ? [] : mainRequests(view);
   const keys = new Set(['x', ...view.verdicts.requests.map(({ op }) => op.key)]);
@@ -23,7 +30,7 @@ function actionsOf({ view, isCompact }: BoardContext, lane: string): BoardAction
     if (action.kind !== 'request') return [action];
     const { request } = action;
     const isListed = request.kind !== 'check' || keys.has(request.key);
-    return isListed && !inView.some((one) => isAlike(one, request))
+    return isListed && !inView.some((other) => isAlike(other, request))
       ? [{ kind: 'request', client: lane, request }]
       : [];
   });
@@ -43,7 +50,10 @@ function Entries({ lane }: { readonly lane: string }) {
   ));
 }
 
-/** While a replica or a client is being chosen, a press on its name chooses it. */
+/**
+ * Renders a lane's name as a button that opens its menu. While the user is choosing a replica or a
+ * client for a request, clicking the name selects that lane instead.
+ */
 export function LaneMenu(props: { readonly lane: DiagramLane; readonly children: ReactNode }) {
   const context = useBoard();
   const { view, board } = context;
@@ -52,8 +62,8 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   const offered =
     choice?.kind === 'request' || choice?.kind === 'resend' ? actionsFor(view, choice) : [];
   const isChoosingClient = choice?.kind === 'request' && !choice.client;
-  const action = offered.find((one) => (isChoosingClient ? one.client : one.replica) === id);
-  // A puzzle's requests have buttons of their own.
+  const action = offered.find((candidate) => (isChoosingClient ? candidate.client : candidate.replica) === id);
+  // In a puzzle, a client has no menu, because the puzzle's requests have their own buttons.
   const hasNoMenu =
     view.puzzle && (props.lane.kind === 'client' || actionsOf(context, id).length === 0);
   if (view.offers.isFull || hasNoMenu) return props.children;

@@ -1,4 +1,4 @@
-/** The buttons of the messages that wait. */
+/** The buttons that deliver or drop the whiteboard's undelivered messages. */
 import type { CSSProperties, MouseEvent } from 'react';
 import type { WaitingMessage } from './model.ts';
 import { Button, QuietButton } from '../ui/kit/buttons.tsx';
@@ -50,7 +50,10 @@ export function MessageRow(props: {
   );
 }
 
-/** The messages that get no row of their own: the late ones, and any for which there is no room. */
+/**
+ * A dropdown for the messages that do not get their own row: those whose request has already ended,
+ * and those for which there is no room.
+ */
 export function MoreMessages(props: {
   readonly messages: readonly WaitingMessage[];
   readonly label?: string;

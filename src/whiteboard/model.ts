@@ -1,4 +1,10 @@
-/** What the whiteboard offers to its own views, to the commands and to other products. None of it needs React. */
+/**
+ * The public interface of the whiteboard's logic, for its own views, the CLI and the course.
+ * Nothing here depends on React.
+ *
+ * A board is a simulated run in which nothing happens by itself: the user sends each request,
+ * delivers each message and fires each timer. See model/README.md.
+ */
 export type { ActionOf, BoardAction } from './model/actions.ts';
 export {
   type Board,

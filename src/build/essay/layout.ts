@@ -1,20 +1,35 @@
-/** The HTML around the essay. content-policy.ts adds its policy. */
+/**
+ * Builds the HTML document around the prerendered essay. Each figure starts as a static picture (a
+ * "still"), and becomes interactive once the app's script has loaded. content-policy.ts adds the
+ * Content Security Policy later.
+ */
 import { extractInlineStyles } from '../first-frame.ts';
 import type { RenderedEssay, RenderedPage } from './render.ts';
 import { shrinkMarkup, stylesFor } from './shrink.ts';
 
+/** The files of the main app that the essay's page refers to. */
 export interface AppFiles {
   readonly script: string;
   readonly importMap: string;
-  /** All that a live figure can need. The page holds only the styles of its stills. */
+  /**
+   * The URL of the stylesheet with every style that an interactive figure can need. The page itself
+   * inlines only the styles of the static pictures.
+   */
   readonly figureStyles: string;
-  /** The stylesheets that the app's page holds inline. They are no files, so its scripts must not ask for them. */
+  /**
+   * The stylesheets that are inlined into the app's index.html. They do not exist as files, so the
+   * app's scripts must not request them.
+   */
   readonly inlinedStyles: readonly string[];
 }
 
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
 
-/** The app's script is fetched at the reader's first move. A press or drag on a still is kept for the live figure. */
+/**
+ * Returns an inline script that fetches the app's script at the reader's first interaction. It also
+ * records clicks and drags on a static figure, so that the interactive figure can apply them once
+ * it has loaded.
+ */
 const loader = (script: string): string => `
 const wake = () => import(${JSON.stringify(`../${script}`)}).catch(() => {});
 for (const type of ['scroll', 'pointerdown', 'keydown', 'focusin'])

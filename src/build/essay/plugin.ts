@@ -5,7 +5,10 @@ import { essayHtml } from './layout.ts';
 import { renderEssay } from './render.ts';
 import type { RenderedEssay } from './render.ts';
 
-/** The page has declared them already. */
+/**
+ * Removes the `@font-face` rules from a stylesheet, because the essay's page already declares its
+ * fonts.
+ */
 const withoutFonts = (css: string): string => css.replaceAll(/@font-face\{[^}]*\}/g, '');
 
 export function essay(): Plugin {
@@ -18,12 +21,13 @@ export function essay(): Plugin {
     },
     buildStart() {
       if (config.command !== 'build') return;
-      // Runs beside the app's own build. A failure is reported where the result is awaited.
+      // Render the essay in parallel with the app's build. A failure is reported later, where the
+      // result is awaited.
       rendering = renderEssay(config);
       rendering.catch(() => undefined);
     },
     generateBundle: {
-      // After the app's page, whose import map it takes.
+      // Run after the app's index.html is generated, because the essay copies its import map.
       order: 'post',
       async handler(_, bundle) {
         const rendered = await rendering;

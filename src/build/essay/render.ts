@@ -1,4 +1,7 @@
-/** Bundles the essay's prerenderer for Node, and runs it in a thread of its own, since it needs a document's globals. */
+/**
+ * Bundles the essay's prerenderer for Node and runs it. It runs in a separate thread, because it
+ * has to define DOM globals such as `document`.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -11,11 +14,11 @@ import { withoutWasmUrl } from '../quickjs.ts';
 
 export interface RenderedPage {
   readonly language: string;
-  /** Relative to cap/. */
+  /** The page's URL, relative to cap/. */
   readonly address: string;
   readonly title: string;
   readonly description: string;
-  /** The preview picture, in words. */
+  /** The alt text of the link preview image. */
   readonly preview: string;
   readonly body: string;
 }
@@ -32,7 +35,8 @@ const { parentPort, workerData } = require('node:worker_threads');
 import(workerData).then((module) => module.essayPages()).then((pages) => parentPort.postMessage(pages));`;
 
 async function run(root: string, code: string): Promise<RenderedPage[]> {
-  // Below node_modules, from where the bundle finds the packages that it leaves out.
+  // Write the bundle inside node_modules, so that it can resolve the packages that were not
+  // bundled.
   const cache = join(root, 'node_modules/.cache/cap-local');
   mkdirSync(cache, { recursive: true });
   const folder = mkdtempSync(join(cache, 'essay-'));

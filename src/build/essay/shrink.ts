@@ -1,11 +1,11 @@
-/** Makes the essay's page small enough to arrive at once. */
+/** Reduces the size of the essay's HTML and CSS, so that the page loads quickly. */
 
 type Point = readonly [x: number, y: number];
 
-/** How far, in px, a simplified line may stray. */
+/** The maximum distance, in pixels, between a simplified line and the original. */
 const TOLERANCE = 0.3;
 
-/** Douglas and Peucker's algorithm. */
+/** Simplifies a polyline with the Douglas-Peucker algorithm. */
 function simplified(points: readonly Point[]): readonly Point[] {
   if (points.length < 3) return points;
   const [x0, y0] = points[0]!;
@@ -22,7 +22,10 @@ function simplified(points: readonly Point[]): readonly Point[] {
   return [...simplified(points.slice(0, far + 1)), ...simplified(points.slice(far)).slice(1)];
 }
 
-/** Rewrites a polyline with fewer points, and with short relative steps. */
+/**
+ * Shortens the `d` attribute of an SVG polyline by dropping points and using relative coordinates.
+ * Any other kind of path is returned unchanged.
+ */
 export function shortPath(d: string): string {
   const [, list, closing] = /^M((?:-?[\d.]+ -?[\d.]+L?)+)(Z?)$/.exec(d) ?? [];
   if (!list) return d;
@@ -38,7 +41,11 @@ export function shortPath(d: string): string {
 
 const LONG_PATH = /<path([^>]*?) d="([^"]{200,})"([^>]*)><\/path>/g;
 
-/** The maps share their coast and cables, but repeat them too far apart for compression to notice. */
+/**
+ * Shrinks the markup by defining each long SVG path only once and by rounding coordinates. The maps
+ * all have the same coast and cables, but the repetitions are too far apart for gzip to compress
+ * them.
+ */
 export function shrinkMarkup(body: string): string {
   const paths: string[] = [];
   const used = body
@@ -71,7 +78,10 @@ function* rulesOf(css: string): Generator<readonly [head: string, body: string]>
   }
 }
 
-/** Leaves out the rules none of whose classes occur in `markup`. */
+/**
+ * Returns `css` without the rules that `markup` does not use. A rule is kept if its selector has no
+ * class, or if any of its classes occurs in `markup`.
+ */
 export function stylesFor(markup: string, css: string): string {
   const present = new Set(
     [...markup.matchAll(/ class="([^"]*)"/g)].flatMap(([, names]) => names!.split(' ')),

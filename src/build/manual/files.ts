@@ -1,4 +1,7 @@
-/** Turns src/docs into the files of manual/. Throws for a dead link, and for a page that the contents omit. */
+/**
+ * Converts the Markdown in src/docs into the files of the site's manual/ folder. The build fails on
+ * a dead link, and on a page that is missing from the table of contents.
+ */
 import { posix } from 'node:path';
 import { layout } from './layout.ts';
 import type { Page, Section } from './layout.ts';
@@ -20,6 +23,7 @@ export interface Sources {
   readonly moves: Moves;
 }
 
+/** Replaces each `<!-- generated: NAME -->` comment with the generated Markdown of that name. */
 export const withGenerated = (markdown: string, generated: Sources['generated']): string =>
   markdown.replaceAll(/^<!-- generated: (.*) -->$/gm, (_, name: string) => {
     if (generated[name] === undefined) throw new Error(`Nothing generates ${name}`);
@@ -29,7 +33,10 @@ export const withGenerated = (markdown: string, generated: Sources['generated'])
 const hrefOf = (name: string): string =>
   name === CONTENTS ? './' : name.replace(/\.md$/, '.html');
 
-/** Each heading of the contents page is a section, and each item of its list begins with a link to a page. */
+/**
+ * Parses the table of contents into sections. Each heading starts a section, and each list item
+ * begins with a link to a page. Throws if a page is not listed.
+ */
 function sectionsOf(contents: string, pages: ReadonlyMap<string, Page>): Section[] {
   const [, ...parts] = contents.split(/^## /m);
   const sections = parts.map((part) => ({
@@ -54,7 +61,10 @@ export function manualFiles({
   const textOf = (name: string): string =>
     withGenerated(String(read(`${DOCS}/${name}`)), generated);
 
-  /** Ships a linked file, and returns its address. Vite already copies public/ to the site's root. */
+  /**
+   * Adds a linked file to the output and returns its URL. Files in public/ are not added, because
+   * Vite already copies them to the site's root.
+   */
   function include(path: string): string {
     const body = read(path);
     if (path.startsWith('public/')) return path.replace('public', '..');

@@ -1,4 +1,7 @@
-/** Runs in the browser, on a page that has moved or has lost a section. See moved.ts. */
+/**
+ * Redirects an old URL of the manual to its new location. This script runs in the browser, on pages
+ * that have moved or have had a section moved. See moved.ts.
+ */
 const linkFor = (anchor: string) =>
   document.querySelector<HTMLAnchorElement>(`[data-moved="${CSS.escape(anchor)}"]`);
 

@@ -1,4 +1,7 @@
-/** Bundles and runs the command line's reference. Importing it would load the engine with every use of Vite's config. */
+/**
+ * Generates the manual's reference sections by bundling and running the command line's reference
+ * code. A direct import would load the whole engine every time Vite reads its config.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

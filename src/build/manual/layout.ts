@@ -1,4 +1,7 @@
-/** The HTML around an article. It reads without its scripts; content-policy.ts adds its policy. */
+/**
+ * Builds the HTML document around a page of the manual. The page is readable without JavaScript.
+ * content-policy.ts adds the Content Security Policy later.
+ */
 import type { Article } from './markdown.ts';
 
 export interface Page extends Article {

@@ -14,7 +14,10 @@ export interface Article {
   readonly headings: readonly Heading[];
 }
 
-/** `resolve` gives the address on the site of each relative link and picture. */
+/**
+ * Renders Markdown to HTML and collects its headings. `resolve` maps the target of each relative
+ * link or image to its URL on the site.
+ */
 export function renderArticle(markdown: string, resolve: (href: string) => string): Article {
   const slugger = new Slugger();
   const headings: Heading[] = [];
@@ -30,12 +33,13 @@ export function renderArticle(markdown: string, resolve: (href: string) => strin
         headings.push({ depth, id, html });
         return `<h${depth} id="${id}">${html}</h${depth}>\n`;
       },
-      // A placeholder such as <file> would vanish if it were taken for a tag.
+      // Escape raw HTML. Otherwise a placeholder such as <file> would be parsed as a tag and
+      // disappear.
       html: ({ text }) => text.replaceAll('<', '&lt;'),
       image(token) {
         return `<a href="${token.href}">${Renderer.prototype.image.call(this, token)}</a>`;
       },
-      // Tables and code may scroll sideways, which the keyboard can do only if they take the focus.
+      // Make tables and code blocks focusable, so that keyboard users can scroll them sideways.
       table(token) {
         const kind = token.header[0]?.text === 'Field' ? 'table fields' : 'table';
         return `<div class="${kind}" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;

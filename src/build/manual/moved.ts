@@ -1,10 +1,19 @@
-/** Leads released addresses to their successors. A static host cannot redirect, and never sees an anchor. */
+/**
+ * Redirects URLs from earlier releases of the manual to their new locations. This is done in the
+ * browser, because a static host cannot redirect and never receives the URL's anchor.
+ */
 
-/** The new address of each old anchor of a page. `''` stands for the page itself, if it is gone. */
+/**
+ * Maps each old anchor of a page to its new URL. The key `''` gives the new URL of the page itself,
+ * if the whole page has moved.
+ */
 type Anchors = Readonly<Record<string, string>>;
 export type Moves = Readonly<Record<string, Anchors>>;
 
-/** Hidden links, of which follow-move.ts follows the one that the address names. */
+/**
+ * Returns a hidden link for each moved anchor, plus the script (follow-move.ts) that follows the
+ * link matching the current URL.
+ */
 export function movedLinks(anchors?: Anchors): string {
   if (!anchors) return '';
   const links = Object.entries(anchors).map(

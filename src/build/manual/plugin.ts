@@ -20,7 +20,10 @@ const SCRIPTS = new Map([
   ['moved.js', 'src/build/manual/follow-move.ts'],
 ]);
 
-/** Bundled apart from the app, so that neither loads the other's code. */
+/**
+ * Bundles one of the manual's scripts. They are bundled separately from the app, so that the manual
+ * and the app do not load each other's code.
+ */
 async function script(root: string, name: string): Promise<string> {
   const input = join(root, SCRIPTS.get(name)!);
   const { output } = (await build({
@@ -55,7 +58,8 @@ export function manual(): Plugin {
         const path = /^\/manual\/([^?]*)/.exec(url)?.[1];
         if (path === undefined) return next();
         const name = path || 'index.html';
-        // Rendered for each request, so that a reload shows an edit. The generated parts need a restart.
+        // Files are rendered on every request, so that a reload shows edits. The generated sections
+        // update only when the server restarts.
         const send = (body: string | Buffer | undefined): void => {
           if (body === undefined) response.writeHead(404).end('Not found\n');
           else response.writeHead(200, { 'Content-Type': contentTypeOf(name) }).end(body);

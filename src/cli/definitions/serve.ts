@@ -5,7 +5,8 @@ export const SERVE = {
   name: 'serve',
   details:
     '`cap-local` without a command does the same. Browsers keep saved work by address, so another port starts afresh.',
-  // The address of `npm start`, so that the page finds the same browser storage.
+  // The default host and port are the same as for `npm start`, so that the page sees the same
+  // browser storage.
   options: {
     port: {
       value: 'N',

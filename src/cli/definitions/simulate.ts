@@ -8,7 +8,7 @@ import {
 } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-const ONE_RUN = ['history', 'trace', 'incident'];
+const SINGLE_RUN_OPTIONS = ['history', 'trace', 'incident'];
 
 export const SIMULATE = {
   name: 'simulate',
@@ -29,7 +29,7 @@ export const SIMULATE = {
       description:
         'Run N consecutive seeds on all cores, and print the distribution of every number',
       range: [1, RUNS_MAX],
-      conflicts: ONE_RUN,
+      conflicts: SINGLE_RUN_OPTIONS,
     },
     readings: {
       value: 'NAME,...',
@@ -37,7 +37,7 @@ export const SIMULATE = {
         'Measure only these metrics, which makes `--runs` faster. Every scenario has `availability`, `p50`, `p99`, `longestOutage`, `lostWrites`, `recoveryPoint` and `splitBrainTime`',
       list: true,
       multiple: true,
-      conflicts: ONE_RUN,
+      conflicts: SINGLE_RUN_OPTIONS,
     },
     history: {
       value: 'FILE',
@@ -61,7 +61,7 @@ export const SIMULATE = {
     'print-scenario': {
       description:
         'Print the scenario as a file to edit, with the mode, strategy and settings applied, and run nothing',
-      conflicts: ['runs', 'readings', 'until', ...ONE_RUN],
+      conflicts: ['runs', 'readings', 'until', ...SINGLE_RUN_OPTIONS],
     },
     json: JSON_OPTION,
   },

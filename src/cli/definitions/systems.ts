@@ -1,6 +1,7 @@
 import { FROM_OPTION, JSON_OPTION, RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
+/** The default number of seeds over which a system's claims about its metrics are measured. */
 export const CLAIM_RUNS = 20;
 
 export const SYSTEMS = {

@@ -1,34 +1,47 @@
 import type { CliWords } from '../text/index.ts';
 
 export interface OptionDefinition {
-  /** Placeholder of the option's value, such as `FILE`. An option without one is a flag. */
+  /**
+   * The placeholder for the option's value in the help, such as `FILE`. An option without a
+   * placeholder is a boolean flag.
+   */
   readonly value?: string;
   readonly short?: string;
   readonly description: string;
-  /** Shown in the help. The command applies it, since it must know whether the option was given. */
+  /**
+   * The default value, as shown in the help. The parser does not apply it: each command applies its
+   * own defaults, because it needs to know whether the option was given.
+   */
   readonly default?: string | number;
   readonly choices?: readonly string[];
-  /** The least and the greatest value of a whole number. */
+  /** The inclusive bounds of the value. If they are set, the value is parsed as an integer. */
   readonly range?: readonly [min: number, max: number];
-  /** The value is a list, separated by commas. */
+  /** True if the value is a comma-separated list. */
   readonly list?: boolean;
+  /** True if the option may be repeated. */
   readonly multiple?: boolean;
-  /** The options that may not be given with this one. */
+  /** The names of the options that cannot be combined with this option. */
   readonly conflicts?: readonly string[];
 }
 
 export type OptionDefinitions = Readonly<Record<string, OptionDefinition>>;
 
-/** The source of a command's parser, its help and its section of the manual. Backticks mark code. */
+/**
+ * The definition from which a command's parser, help text and manual section are generated. In its
+ * texts, backticks mark code.
+ */
 export interface CommandDefinition {
-  /** Also the key of the command's translated summary. */
+  /** The command's name, which is also the key of its translated summary. */
   readonly name: keyof CliWords['commands'];
   readonly argument?: { readonly name: string; readonly description: string };
   readonly secondArgument?: { readonly name: string; readonly description: string };
   readonly details?: string;
   readonly options: OptionDefinitions;
   readonly examples: readonly (readonly [purpose: string, commandArguments: string])[];
-  /** The exit codes that mean more than success (0) or bad input (2). */
+  /**
+   * The descriptions of the command's exit codes. They extend or override the common ones: 0 for
+   * success and 2 for bad input.
+   */
   readonly exitCodes?: Readonly<Record<number, string>>;
 }
 
@@ -40,7 +53,7 @@ type Item<Option> = Option extends { choices: readonly (infer Choice)[] }
       ? string
       : boolean;
 
-/** The options that were given. */
+/** The parsed values of a command's options, by name. An option that was not given is absent. */
 export type OptionValues<Options extends OptionDefinitions> = {
   readonly [Name in keyof Options]?: Options[Name] extends { multiple: true } | { list: true }
     ? readonly Item<Options[Name]>[]

@@ -15,7 +15,10 @@ import { HELP_OPTION, LANGUAGE_OPTION } from '../definitions/shared.ts';
 import type { CommandDefinition, OptionDefinitions } from '../definitions/types.ts';
 import { flagsOf, optionText } from '../help.ts';
 
-/** Only the definitions, so that building the manual does not bundle the commands themselves. */
+/**
+ * The commands that the manual documents. Only their definitions are imported, so that building the
+ * manual does not bundle the implementations.
+ */
 const DEFINITIONS = [
   SERVE,
   EXPORT,
@@ -57,8 +60,8 @@ function section({
       return `cap-local ${name} ${rest}  # ${purpose}${comment ? `; ${comment}` : ''}`;
     }),
     '```\n',
-    ...[argument, secondArgument].flatMap((one) =>
-      one ? `- \`${one.name}\`: ${one.description}.` : [],
+    ...[argument, secondArgument].flatMap((positional) =>
+      positional ? `- \`${positional.name}\`: ${positional.description}.` : [],
     ),
     ...optionLines(options),
     '',

@@ -1,22 +1,35 @@
-/** Turns a JSON Schema into the manual's field tables. */
+/**
+ * Converts a JSON Schema into the Markdown tables of fields in the manual.
+ *
+ * Fields are identified by a dotted path, in which `[]` stands for a list item and `*` for a map
+ * entry, as in `clients[].workload`. An object in the schema may be a union of several variants.
+ * The variants' fields are merged into one table, with a note on which variants have each field.
+ */
 import type { SchemaNode } from '../schema-node.ts';
 import { code, table } from './markdown.ts';
 import { alternatives, valuesOf } from './values.ts';
 import type { Definitions } from './values.ts';
 
 export interface Outline {
-  /** The heading of each field that gets a table of its own, by path. Other fields join the table above them. */
+  /**
+   * Maps the path of each field that gets its own table to that table's heading. All other fields
+   * are listed in the table of their nearest such ancestor.
+   */
   readonly sections: Readonly<Record<string, string>>;
-  /** A link for each field whose parts are listed elsewhere, by path. */
+  /**
+   * Maps the path of each field whose subfields are documented elsewhere to a Markdown link to that
+   * place.
+   */
   readonly repeats?: Readonly<Record<string, string>>;
 }
 
 interface Field {
   readonly path: string;
-  /** Its schema in each variant of its object that has it. */
+  /** The field's schema in each variant of the parent object that has this field. */
   readonly nodes: readonly SchemaNode[];
+  /** The variants of the parent object that have this field. */
   readonly owners: readonly SchemaNode[];
-  /** Whether it is required, and which variants have it. */
+  /** A sentence that says whether the field is required, and in which variants. */
   readonly note: string;
 }
 
@@ -27,13 +40,19 @@ const meaningOf = ({ nodes }: Field): string =>
   unique(nodes.map((node) => linesOf(node)[0])).join(' ');
 const isOlderName = (node: SchemaNode): boolean => String(node['$ref']).startsWith('#/properties/');
 
-/** A required field with two names is required as one of them. */
+/**
+ * Returns whether `object` requires the field `name`. A renamed field also counts as required if
+ * the schema demands either its old or its new name.
+ */
 const requires = (object: SchemaNode, name: string): boolean =>
   [object, ...((object['allOf'] ?? []) as SchemaNode[]).flatMap(({ oneOf = [] }) => oneOf)].some(
     ({ required }) => required?.includes(name),
   );
 
-/** The first field of a variant, such as `kind`, names it. */
+/**
+ * Returns the names of a union variant, which are the allowed values of its first field, such as
+ * `kind`.
+ */
 function namesOf({ properties = {} }: SchemaNode): unknown[] {
   const first = Object.values(properties)[0]!;
   return (first['enum'] as unknown[] | undefined) ?? [first['const']];
@@ -50,7 +69,7 @@ function noteOn(name: string, owners: SchemaNode[], variants: SchemaNode[]): str
   const needing = owners.filter((owner) => requires(owner, name)).flatMap(namesOf);
   return Object.entries({
     Required: needing,
-    Optional: names.filter((one) => !needing.includes(one)),
+    Optional: names.filter((variantName) => !needing.includes(variantName)),
   })
     .flatMap(([need, list]) => (list.length > 0 ? `${need} for ${list.map(code).join(', ')}.` : []))
     .join(' ');
@@ -60,7 +79,7 @@ function fieldsIn(path: string, nodes: readonly SchemaNode[], definitions: Defin
   if (nodes.length === 0) return [];
   const options = nodes.flatMap((node) => alternatives(node, definitions));
   const inner = (keyword: 'items' | 'additionalProperties') =>
-    options.map((option) => option[keyword]).filter((one) => typeof one === 'object');
+    options.map((option) => option[keyword]).filter((child) => typeof child === 'object');
   const variants = options.filter((option) => option.properties);
   const own = unique(variants.flatMap((variant) => Object.keys(variant.properties!))).map(
     (name) => {
@@ -80,13 +99,19 @@ function fieldsIn(path: string, nodes: readonly SchemaNode[], definitions: Defin
   ];
 }
 
-/** The lines after the first of a description each explain one value. */
+/**
+ * Returns the lines of a field's description after the first. Each of them explains one allowed
+ * value.
+ */
 const explainedValues = ({ nodes }: Field): string[] =>
   unique(nodes.flatMap((node) => linesOf(node).slice(1)));
 
 const MAX_NAMED_FIELDS = 6;
 
-/** Names the fields that go with one value of `kind` or `measure`, if they are few. */
+/**
+ * Returns a sentence that lists the fields specific to one value of `kind` or `measure`. It is
+ * empty if there are too many to list.
+ */
 function fieldsWith(value: string, { owners }: Field): string {
   const variant = owners.find((owner) => namesOf(owner).includes(value));
   if (!variant || owners.length === 1) return '';

@@ -1,17 +1,23 @@
-/** Says in a few words which values a JSON Schema allows. */
+/** Describes in a few words which values a JSON Schema allows, for the manual's tables. */
 import type { SchemaNode } from '../schema-node.ts';
 import { code } from './markdown.ts';
 
 export type Definitions = Readonly<Record<string, SchemaNode>>;
 
-/** Flattens unions and references. Times and latencies stay references, since the manual explains them once. */
+/**
+ * Returns a schema's alternatives, by flattening unions and resolving references. References to
+ * times and latencies are left unresolved, because the manual explains those types in one place.
+ */
 export function alternatives(node: SchemaNode, definitions: Definitions): SchemaNode[] {
   const name = /^#\/\$defs\/(?!time|latency)(.*)/.exec(String(node['$ref']))?.[1];
   const options = name ? [definitions[name]!] : (node.oneOf ?? node.anyOf);
   return options?.flatMap((option) => alternatives(option, definitions)) ?? [node];
 }
 
-/** The limit of an id or a path is too far off to be worth a mention in every row. */
+/**
+ * A string's maximum length is mentioned only if it is above this value. The lower limits belong to
+ * ids and paths, which never come close to them in practice.
+ */
 const SHORT_TEXT = 200;
 
 const UNITS = [
@@ -24,7 +30,7 @@ const UNITS = [
 const number = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 9 });
 
 function time(micros: number): string {
-  const [unit, size] = UNITS.find(([, each]) => micros % each === 0) ?? ['µs', 1];
+  const [unit, size] = UNITS.find(([, unitSize]) => micros % unitSize === 0) ?? ['µs', 1];
   return micros === 0 ? '0' : `${number(micros / size)}\u00a0${unit}`;
 }
 
@@ -40,8 +46,8 @@ const isTime = (node: SchemaNode): boolean =>
 function phrases(node: SchemaNode, definitions: Definitions): string[] {
   const options = alternatives(node, definitions);
   const holding = (what: string, size: string, item: SchemaNode['items']): string => {
-    const each = typeof item === 'object' ? valuesOf([item], definitions) : 'object';
-    return `${what}${size && ` of ${size}`}${['object', 'text', 'list'].includes(each) ? '' : ` (${each})`}`;
+    const itemValues = typeof item === 'object' ? valuesOf([item], definitions) : 'object';
+    return `${what}${size && ` of ${size}`}${['object', 'text', 'list'].includes(itemValues) ? '' : ` (${itemValues})`}`;
   };
   return options.flatMap((option) => {
     if (isTime(option)) return [];

@@ -1,4 +1,7 @@
-/** What each value of a field means, for the JSON Schemas. Keyed by the end of the field’s path. */
+/**
+ * The meaning of each allowed value of an enum field, for the JSON Schemas. The outer key is a
+ * suffix of the field's path.
+ */
 export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'services.*.keys.*.kind': {
     wallet: 'Whole rupees; a payment that would go below zero is declined.',

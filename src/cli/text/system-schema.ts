@@ -1,9 +1,15 @@
-/** English descriptions for the JSON Schema of system files. Timeline entries take those of schema.ts. */
+/**
+ * English descriptions for the JSON Schema of system files. Timeline entries reuse the descriptions
+ * in schema.ts.
+ */
 export const systemTitle = 'CAP Local system, version 1';
 export const systemMeans =
   'A scenario with its readings, claims, controls, demos and text. Only version and scenario are required. References are checked when the file is opened. Outside the scenario, names must be spelled exactly. A system may use 128 different combinations of variant, strategy, mode and settings.';
 
-/** Keyed by the end of a field's path. The longest match wins. */
+/**
+ * The description of each field, keyed by a suffix of the field's path. The longest matching suffix
+ * is used.
+ */
 export const systemDescriptions: Readonly<Record<string, string>> = {
   version: 'The version of the format.',
   scenario: 'The topology, services, clients and strategies.',
@@ -170,7 +176,10 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'text.hi': 'Hindi sentences, by key.',
 };
 
-/** The fields of a reading, whose filters the mechanism views share. */
+/**
+ * The descriptions of the fields of a reading, which is a named metric of a run. The mechanism
+ * views have the same filter fields, and reuse these descriptions.
+ */
 export const readingDescriptions: Readonly<Record<string, string>> = {
   measure:
     'What to measure. Measures of operations take all the filters from service to retried. In an id, a final * matches any ending.',

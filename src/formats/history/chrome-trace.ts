@@ -15,7 +15,10 @@ import type { LoggedMessage } from '../../engine/internal.ts';
 
 export interface TraceEvent {
   readonly name: string;
-  /** Phase: X complete, i instant, M metadata, b/e async begin and end, s/f flow start and finish. */
+  /**
+   * The event's phase: `X` for a complete span, `i` for an instant, `M` for metadata, `b` and `e`
+   * for the start and end of an async span, and `s` and `f` for the start and end of a flow arrow.
+   */
   readonly ph: 'X' | 'i' | 'M' | 'b' | 'e' | 's' | 'f';
   readonly pid: number;
   readonly tid: number;
@@ -43,7 +46,10 @@ interface FaultSpan {
 
 export class ChromeTrace {
   private readonly names: TraceNames;
-  /** Pass this observer when creating the simulation, so that it sees the first message. */
+  /**
+   * The observer that records messages and protocol events. Pass it to the simulation at creation,
+   * so that it sees the first message.
+   */
   readonly log = new RunLog();
   private readonly faultSpans: FaultSpan[] = [];
   private readonly activeFaultStarts = new Map<string, Micros>();
@@ -193,7 +199,10 @@ function message(
   ];
 }
 
-/** Flow arrows from send to delivery. Omits heartbeats, which would hide all other messages. */
+/**
+ * Returns the flow arrows that connect each message's send to its delivery. Heartbeats are left
+ * out, because they would hide all other messages.
+ */
 function arrows(
   now: Micros,
   nameOf: Namer,

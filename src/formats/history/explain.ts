@@ -1,4 +1,9 @@
-/** Explains a violation as Elle does (VLDB 2020): one operation must come both after and before another. */
+/**
+ * Turns a checker's proof of a consistency violation into an `Explanation`, the data from which the
+ * explanatory sentences are written. As in Elle (VLDB 2020), the usual argument is that one
+ * operation would have to come both after and before another. A read that is invalid in any order
+ * is explained by a `flaw` instead.
+ */
 import { contradictionOf, reindexCycle } from '../../engine/internal.ts';
 import type {
   AnomalyName,
@@ -19,9 +24,15 @@ export interface ExplainedRecordOperation {
   readonly invokedValue: unknown;
   readonly returnedValue: unknown;
   readonly type: RecordedOperation['type'];
-  /** Event indexes; `end` is Infinity if the outcome is unknown. Null if the history is untimed. */
+  /**
+   * The indexes of the operation's call and completion events, or null if the history has no
+   * real-time order. `end` is Infinity if the outcome is unknown.
+   */
   readonly at: { readonly call: number; readonly end: number } | null;
-  /** The same two events by the file's own numbers and times. Either is null where the file has none. */
+  /**
+   * The event numbers and times that the source file gives for the call and the completion. A
+   * number or time is null if the file has none.
+   */
   readonly inFile?: Readonly<
     Record<'call' | 'end', { readonly event: number | null; readonly time: string | number | null }>
   >;
@@ -59,7 +70,10 @@ export interface Explanation {
   readonly validResults: readonly unknown[];
   /** The wrong set element or counter total, if the violation concerns a set or a counter. */
   readonly value?: unknown;
-  /** Set if the proof is about these elements of a set alone. */
+  /**
+   * The set elements that the proof is about. It is present only if the proof is limited to some
+   * elements of a set.
+   */
   readonly elements?: readonly unknown[];
 }
 
@@ -74,7 +88,10 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
   'incompatible-order': 'disorder',
 };
 
-/** The kind of faulty read that explains this anomaly. Null if the anomaly is a dependency cycle. */
+/**
+ * Returns the kind of faulty read that explains an anomaly, or null if the anomaly is a dependency
+ * cycle.
+ */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
@@ -85,23 +102,26 @@ export function explainHistory(
 ): Explanation {
   const [first, second] = [blame, members.find((at) => at !== blame)].map((at) => operations[at!]);
   const isRefused =
-    members.length === 2 && edges.length === 0 && wouldHaveMade(second!, first!.answered);
+    members.length === 2 && edges.length === 0 && isFailedWriteOf(second!, first!.answered);
   const flaw = isRefused ? 'refused' : null;
-  return explained(members, edges, blame, fine, flaw, operationDescriber(operations));
+  return buildExplanation(members, edges, blame, fine, flaw, operationDescriber(operations));
 }
 
-function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): boolean {
+function isFailedWriteOf({ type, f, asked }: RecordedOperation, value: unknown): boolean {
   const made: unknown = f === 'cas' ? (asked as readonly unknown[])[1] : asked;
   return type === 'fail' && f !== 'read' && JSON.stringify(made) === JSON.stringify(value);
 }
 
-/** Explains a violation that has no proof, by naming only the operation that ends at event `firstBad`. */
+/**
+ * Explains a violation for which no proof was found. It names only the operation that ends at the
+ * event `firstBad`.
+ */
 export function explainUnproven(
   firstBad: number,
   operations: readonly RecordedOperation[],
 ): Explanation {
   const last = operations.findIndex(({ end }) => end === firstBad);
-  return explained([last], [], last, [], 'unproven', operationDescriber(operations));
+  return buildExplanation([last], [], last, [], 'unproven', operationDescriber(operations));
 }
 
 export function explainDivergence(
@@ -111,11 +131,15 @@ export function explainDivergence(
   const ofCounter = value === null ? 'no-subset-sum' : (`${kind}-sum` as const);
   const flaw = Array.isArray(operations[read]!.answered) ? (`${kind}-element` as const) : ofCounter;
   const members = source === null ? [read] : [read, source];
-  const proof = explained(members, [], read, [], flaw, operationDescriber(operations));
+  const proof = buildExplanation(members, [], read, [], flaw, operationDescriber(operations));
   return { ...proof, value, ...(flaw.endsWith('element') && { elements: [value] }) };
 }
 
-/** How a set or counter fails to converge: its last reads `differ`, agree on a state that has `lost` something, or `invent` it. */
+/**
+ * The way in which a set or counter fails to converge. Its final reads disagree (`differ`), agree
+ * on a state that is missing an update (`lost`), or contain something that was never written
+ * (`invent`).
+ */
 export type DivergenceKind = 'differ' | 'lost' | 'invent';
 
 export function divergenceKindOf(
@@ -129,16 +153,16 @@ export function divergenceKindOf(
     String(
       [value]
         .flat()
-        .map((one) => JSON.stringify(one))
+        .map((element) => JSON.stringify(element))
         .sort(),
     );
   const state = stateOf(answered);
-  const differs = (one: RecordedOperation): boolean =>
-    one.f === 'read' &&
-    one.type === 'ok' &&
-    one.key === key &&
-    one.end > call &&
-    stateOf(one.answered) !== state;
+  const differs = (operation: RecordedOperation): boolean =>
+    operation.f === 'read' &&
+    operation.type === 'ok' &&
+    operation.key === key &&
+    operation.end > call &&
+    stateOf(operation.answered) !== state;
   return isDiffering || operations.some(differs) ? 'differ' : 'lost';
 }
 
@@ -153,7 +177,7 @@ function explainProof(
   describe: Describer,
 ) {
   const flaw = kind === 'cycle' || kind === 'search' ? null : kind;
-  return explained(operations, asReaderCycle(cycle, support), blame, [], flaw, describe);
+  return buildExplanation(operations, asReaderCycle(cycle, support), blame, [], flaw, describe);
 }
 
 type Describer = (at: number) => ExplainedRecordOperation;
@@ -211,7 +235,7 @@ function asReaderCycle(
   return [...support, { from: reader!, to: from, why: 'overwrite', ...written }];
 }
 
-function explained(
+function buildExplanation(
   members: readonly number[],
   edges: readonly JudgedEdge[],
   blame: number,

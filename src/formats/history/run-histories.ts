@@ -19,7 +19,10 @@ interface TimedEvent {
   readonly time: Micros;
 }
 
-/** Serializes the run's histories. For EDN, operations become Jepsen transactions unless `updates` is set. */
+/**
+ * Serializes the run's histories. In EDN, operations are written as Jepsen transactions unless
+ * `updates` is set.
+ */
 export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
   const histories = runHistories(seen);
   return writeHistories(
@@ -54,8 +57,8 @@ function stepsOf({ type, f, key, value }: RecordedEvent): readonly unknown[] {
 export type ObservedRun = Pick<Simulation, 'scenario' | 'run' | 'history'>;
 
 /**
- * Returns the histories of the run's services, omitting empty ones. If all are empty, it keeps one, so that the
- * exported file can still be read.
+ * Returns the histories of the run's services, omitting empty histories. If all are empty, the
+ * first is kept, so that the exported file can still be read.
  */
 export function runHistories(seen: ObservedRun): TimedHistory[] {
   const all = Object.entries(seen.scenario.services).flatMap(([service, settings]) =>
@@ -66,7 +69,8 @@ export function runHistories(seen: ObservedRun): TimedHistory[] {
 }
 
 /**
- * Splits a service's operations into two histories: one for register keys, and an `unchecked` one for all other keys.
+ * Splits a service's operations into two histories: the first has the register keys, and the
+ * second, marked `unchecked`, has all other keys.
  */
 function historiesOf(
   seen: ObservedRun,
@@ -111,7 +115,10 @@ function historyOf(
   };
 }
 
-/** Invoke and completion events for an operation on a non-register key, with real values instead of version ids. */
+/**
+ * Returns the invoke and completion events of an operation on a non-register key. They hold real
+ * values instead of version ids.
+ */
 function uncheckedEvents(record: OperationRecord, service: ServiceSettings): Events {
   const { op, process, outcome, reply } = record;
   const { key } = op;

@@ -3,7 +3,10 @@ import type { Simulation } from '../../engine/internal.ts';
 import { reached } from '../../engine/internal.ts';
 import type { RunLog } from '../../engine/internal.ts';
 
-/** ShiViz reads line 1 as the parser regex and line 2 as the execution delimiter, left empty here. */
+/**
+ * The regular expression with which ShiViz parses our log. It is written as line 1 of the log. Line
+ * 2, the execution delimiter, is left empty.
+ */
 export const SHIVIZ_PARSER = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
 
 type Clock = ReadonlyMap<string, number>;
@@ -41,7 +44,8 @@ export function shivizLog(log: RunLog, { scenario, replicas }: Simulation): stri
 }
 
 /**
- * Gives each host and client a unique name without spaces, because ShiViz cuts names at a space and merges equal ones.
+ * Gives each host and client a unique name without spaces, because ShiViz truncates a name at its
+ * first space and merges processes with equal names.
  */
 function namesOf({ hosts, clients }: Simulation['scenario']) {
   const taken = new Set<string>();

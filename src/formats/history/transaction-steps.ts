@@ -1,4 +1,8 @@
-/** Recognizes the value of a transaction in a history: a list of steps such as `['w', key, value]`. */
+/**
+ * Recognizes the value of a transaction in a history: a list of steps such as `['w', key, value]`.
+ */
+
+/** The names of the steps in a transaction on read-write registers. */
 export const STEPS: readonly unknown[] = ['read', 'write', 'r', 'w'];
 export const APPENDS: readonly unknown[] = ['r', 'read', 'append'];
 type Step = readonly [f: unknown, key: unknown, value: unknown];

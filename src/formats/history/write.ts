@@ -2,7 +2,7 @@ import { isTransaction } from './transaction-steps.ts';
 import type { Micros, RecordedEvent, RecordedHistory } from '../../engine/internal.ts';
 
 export interface TimedHistory extends RecordedHistory {
-  /** Time of each event. Jepsen's charts need these; checkers do not. */
+  /** The time of each event. Jepsen's charts need the times, but checkers do not. */
   readonly times?: readonly Micros[];
 }
 
@@ -27,7 +27,10 @@ function jsonLine({ id, model, init, events }: RecordedHistory): string {
   return JSON.stringify({ id, model, init, events: rows });
 }
 
-/** An EDN comment with metadata that Jepsen's format lacks. Only our reader interprets it. */
+/**
+ * Returns an EDN comment with the metadata that Jepsen's format lacks. Only this project's reader
+ * interprets the comment.
+ */
 function header(history: RecordedHistory): string {
   const { id, model, init, events } = history;
   const fields = [

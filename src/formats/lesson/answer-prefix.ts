@@ -1,2 +1,5 @@
-/** Begins the id of an answer's lesson, which keeps it apart from a lesson such as `election`. Links hold it. */
+/**
+ * The prefix of the ids of lessons that answer a question. It keeps these ids distinct from those
+ * of ordinary lessons, such as `election`. Share links contain the prefix, so it must not change.
+ */
 export const ANSWER_PREFIX = 'q-';

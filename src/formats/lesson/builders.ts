@@ -1,14 +1,24 @@
+/** Constants and small helper functions for writing lessons. */
+
 import { ms } from '../../engine/scenario/common.ts';
 import type { Setting } from '../../engine/scenario/types.ts';
 import type { Condition, TimedLessonIntervention, LessonIntervention, LessonRun } from './types.ts';
 
-/** With this seed, the replica at BKC (a Mumbai site) is the Raft leader when a lesson begins. */
+/**
+ * The default seed of lessons. With this seed, the replica at BKC (a site in Mumbai) is the Raft
+ * leader when a lesson begins.
+ */
 export const SEED = 7;
-/** Default lesson start time, by which a leader has been elected. */
+/** The default simulated time at which a lesson starts. A leader has been elected by then. */
 export const STARTS = ms(1000);
 
+/**
+ * The fibres (network links) to cut in order to partition the Mumbai scenario's island city from
+ * the rest.
+ */
 export const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 
+/** Schedules an intervention `millis` milliseconds after the start of its lesson step. */
 export const at = (millis: number, intervention: LessonIntervention): TimedLessonIntervention => ({
   after: ms(millis),
   ...intervention,
@@ -34,14 +44,21 @@ export const inMumbai = (mode: NonNullable<LessonRun['mode']>, ...settings: Sett
   seed: SEED,
 });
 
+/** Returns the condition that the client's last write succeeded. */
 export const paid = (client: string): Condition => [`${client}.outcome`, 'is', 'ok'];
-/** Like `paid`, it is about the client's last write. For a read, use `lastRead`. */
+/**
+ * Returns the condition that the client's last write failed or has an unknown outcome. For a read,
+ * use `lastRead`.
+ */
 export const unanswered = (client: string): Condition => [
   `${client}.outcome`,
   'in',
   ['failed', 'unknown'],
 ];
 
-/** The id keeps a system's own titles out of a lesson that runs on its scenario. */
+/**
+ * The view that shows the replicas' values. It has its own id so that a lesson that runs on a
+ * real-world system's scenario does not show that system's titles.
+ */
 export const VALUES = { view: 'values', id: 'lesson' } as const;
 export const LANES = { view: 'lanes', manual: true } as const;

@@ -7,15 +7,24 @@ import type { Dimension, Exercise, LessonIntervention } from './types.ts';
 type Foul = 'not-free' | 'too-many';
 
 export interface ExerciseConduct {
-  /** Number of the learner's interventions. Simultaneous ones count as one. */
+  /**
+   * The number of the learner's interventions (requests and faults). Simultaneous interventions
+   * count as one.
+   */
   readonly interventionCount: number;
   readonly foul: Foul | null;
 }
 
-/** Setting paths changed by choosing a mode or its quorum sizes. */
+/**
+ * Matches the paths of the settings that change when the learner chooses a mode or its quorum
+ * sizes.
+ */
 const MODE_SETTING_PATH = /^services\.[^.]+\.(mode|read|write)$/;
 
-/** JSON with sorted keys, because decoding a share link may reorder fields. */
+/**
+ * Serializes a value as JSON with sorted keys. Comparisons need this because decoding a share link
+ * may reorder fields.
+ */
 export const canonicalJson = (part: unknown): string =>
   JSON.stringify(part, (_, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -23,10 +32,17 @@ export const canonicalJson = (part: unknown): string =>
       : value,
   );
 
-/** Deep equality that ignores field order, because decoding a share link may reorder fields. */
+/**
+ * Returns whether two values are deeply equal. The order of fields is ignored, because decoding a
+ * share link may reorder them.
+ */
 export const isAlike = (a: unknown, b: unknown): boolean =>
   isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
 
+/**
+ * Returns the entry of an exercise's `allowed` list that permits this intervention: the client's id
+ * for a request, and otherwise the intervention's kind.
+ */
 export const permissionFor = (intervention: LessonIntervention): string =>
   intervention.kind === 'invoke' ? intervention.client : intervention.kind;
 
@@ -42,7 +58,7 @@ export function conductIn(
   const isFree = (what: string): boolean => allowed?.includes(what) ?? true;
   const given = new Set(set.interventions.map(canonicalJson));
   const own = run.interventions.filter((intervention) => !given.has(canonicalJson(intervention)));
-  const scripted = run.interventions.map(canonicalJson).filter((one) => given.has(one));
+  const scripted = run.interventions.map(canonicalJson).filter((json) => given.has(json));
   const was = valuesOf(set.settings);
   const is = valuesOf(run.settings);
   const isChoice = (path: string): boolean =>
@@ -66,7 +82,10 @@ export function conductIn(
   return { interventionCount: made, foul: isAllowed ? foul : 'not-free' };
 }
 
-/** Every combination of the values of the settings in `settings`. The last setting varies fastest. */
+/**
+ * Returns every combination of the values of the settings in `space`. The last setting varies
+ * fastest.
+ */
 export const settingCombinations = (space: readonly Dimension[]): readonly (readonly Setting[])[] =>
   space.reduce<readonly (readonly Setting[])[]>(
     (cells, { path, values }) =>

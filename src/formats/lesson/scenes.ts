@@ -1,3 +1,8 @@
+/**
+ * Computes the scenes of a lesson. A scene is the run that one lesson step plays, together with the
+ * span of simulated time that the step covers.
+ */
+
 import type { Micros } from '../../engine/model.ts';
 import { ENGINE_REVISION } from '../../engine/scenario/types.ts';
 import type { Intervention, ShownData, Run } from '../../engine/scenario/types.ts';
@@ -11,6 +16,10 @@ export interface RunMoment {
   readonly shown: ShownData | null;
 }
 
+/**
+ * The phase of a lesson that a step belongs to: watching (`see`), predicting (`bet`), doing an
+ * exercise (`do`), or the conclusion (`say`).
+ */
 type LessonPart = 'see' | 'bet' | 'do' | 'say';
 
 /** One lesson step's run, including all interventions up to the end of the step. */
@@ -19,7 +28,9 @@ export interface Scene extends RunMoment {
   readonly part: LessonPart;
   /** The lesson's previous run, and the time at which the lesson left it. Null if there was no previous run. */
   readonly before: RunMoment | null;
-  /** The run before that one, if the step's figure names three runs. */
+  /**
+   * The run that preceded `before`. It is present only if the step's figure compares three runs.
+   */
   readonly earliest?: RunMoment;
 }
 
@@ -35,11 +46,14 @@ function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
   };
 }
 
-/** Adds 1 µs, because an intervention must be later than the simulation's current time. */
+/**
+ * Converts interventions whose times are relative to `from` into interventions with absolute times.
+ * It adds 1 µs, because an intervention must be later than the simulation's current time.
+ */
 export const scheduled = (
   from: Micros,
   interventions: readonly TimedLessonIntervention[] = [],
-): Intervention[] => interventions.map(({ after, ...one }) => ({ ...one, at: from + after + 1 }));
+): Intervention[] => interventions.map(({ after, ...intervention }) => ({ ...intervention, at: from + after + 1 }));
 
 function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPart {
   if (step.bet) return 'bet';
@@ -47,7 +61,10 @@ function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPa
   return isLast && before !== 'see' ? 'say' : before;
 }
 
-/** The run and time span of each lesson step. A learner's actions in an exercise do not carry into later steps. */
+/**
+ * Returns the run and time span of each lesson step. A learner's actions in an exercise do not
+ * carry over into later steps.
+ */
 export function scenesOf(lesson: Lesson): readonly Scene[] {
   const scenes: Scene[] = [];
   let written = lesson.run;
@@ -76,7 +93,10 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   return scenes;
 }
 
-/** The exercise's scene as its solution changes it. A change of mode or settings replays the step from its start. */
+/**
+ * Returns the exercise's scene with its solution applied, or null if it has no solution. If the
+ * solution changes the mode or settings, the scene replays the step from its start.
+ */
 export function solutionScene({ solution }: Exercise, scene: Scene): Scene | null {
   if (!solution) return null;
   const { mode, settings, interventions, duration = 0 } = solution;

@@ -1,5 +1,9 @@
 /**
- * The lesson format: a run, steps and texts. The right option of a bet is found by simulation, unless its author names it.
+ * The data format of a lesson. A lesson is a simulated run, a sequence of steps that each play a
+ * part of that run, and the texts to show.
+ *
+ * A step may ask the learner for a prediction, called a bet, or set an exercise. The correct option
+ * of a bet is found by simulating the step, unless the lesson's author names it.
  */
 import type { Mechanism } from '../../engine/mechanism/types.ts';
 import type { Micros } from '../../engine/model.ts';
@@ -29,11 +33,15 @@ export interface BetOption {
   readonly explanation?: string;
 }
 
+/** A multiple-choice question that asks the learner to predict what will happen in a step. */
 export interface Bet {
   /** Translation key of the prediction question. Defaults to the name of the first metric that the options test. */
   readonly question?: string;
   readonly options: readonly BetOption[];
-  /** Index of the right option, if the options are the author's own words, which no run can judge. */
+  /**
+   * The index of the correct option. It is set if the options are free text, which cannot be
+   * checked against the simulation.
+   */
   readonly answer?: number;
 }
 
@@ -44,21 +52,33 @@ export interface Dimension {
   readonly values: readonly (string | number)[];
 }
 
-/** One way to reach an exercise's goal. Its times count from the end of the step. */
+/**
+ * One way to reach an exercise's goal. The times of its interventions are relative to the end of
+ * the step.
+ */
 interface ExerciseSolution extends Partial<Pick<Run, 'mode' | 'settings'>> {
   readonly interventions?: readonly TimedLessonIntervention[];
   readonly duration?: Micros;
 }
 
-/** Why a try has not reached the goal. Its text may name the metrics of its conditions. */
+/**
+ * Feedback that explains why the learner's attempt has not reached the goal. The caption may
+ * contain placeholders for the metrics in its conditions.
+ */
 interface Miss {
   readonly if: readonly Condition[];
   readonly caption: string;
-  /** The goal is out of reach, so the learner's next action starts from the exercise's own run. */
+  /**
+   * True if the goal can no longer be reached. The learner's next action then starts again from the
+   * exercise's initial run.
+   */
   readonly ends?: true;
 }
 
-/** Playback pauses this long after the client's write, if that is all the learner has changed. */
+/**
+ * A point at which playback pauses and shows a caption. The pause comes `after` microseconds after
+ * the client's write, and only if that write is the learner's only change.
+ */
 interface Pause {
   readonly client: string;
   readonly after: Micros;
@@ -76,9 +96,15 @@ export interface Exercise {
   readonly maxInterventions?: number;
   readonly hint?: string;
   readonly solution?: ExerciseSolution;
-  /** Alternative captions for the step. The first whose conditions hold in the learner's run is shown. */
+  /**
+   * Alternative captions for the step. The first caption whose conditions hold in the learner's run
+   * is shown.
+   */
   readonly notes?: readonly { readonly if: readonly Condition[]; readonly caption: string }[];
-  /** Like `notes`, but only once the learner has tried something and no request is open. */
+  /**
+   * Feedback on failed attempts. It is chosen like `notes`, but only after the learner has tried
+   * something and no request is pending.
+   */
   readonly misses?: readonly Miss[];
   readonly pauses?: readonly Pause[];
   /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
@@ -90,7 +116,10 @@ export interface Exercise {
   readonly capProof?: true;
 }
 
-/** The run that a lesson uses. Its `interventions` set the scene before the lesson's first step. */
+/**
+ * The run that a lesson uses. Its `interventions` prepare the initial state, before the lesson's
+ * first step.
+ */
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
@@ -110,7 +139,7 @@ export const FIGURES = [
 ] as const;
 export type FigureKind = (typeof FIGURES)[number];
 
-/** What an `events` figure can show besides the phones' requests. */
+/** The details that an `events` figure can show in addition to the clients' requests. */
 export const EVENT_DETAILS = [
   'faults',
   'elections',
@@ -132,8 +161,9 @@ export interface LessonFigure {
   readonly title: string;
   /** For a diagram that compares the previous run with the current one: the translation keys of the runs' names. */
   readonly runs?: readonly string[];
-  /** For `events`: the time from which they are drawn, and what is drawn besides the requests. */
+  /** For an `events` figure, the time from which events are drawn. */
   readonly since?: Micros;
+  /** For an `events` figure, the details to draw in addition to the requests. */
   readonly shows?: readonly EventDetail[];
 }
 
@@ -144,32 +174,41 @@ export interface LessonStep {
   readonly result?: string;
   /** If set, the step's caption is shown in the largest font size that fits. */
   readonly large?: true;
-  /** Restarts the run from time zero with the same seed. */
+  /** If set, the step restarts the run from time zero with the same seed. */
   readonly restart?: true;
   /**
-   * Changes the run's configuration from this step on. Earlier steps' interventions are replayed with the new
-   * configuration, unless `restart` is set.
+   * Changes to the run's configuration, which apply from this step on. Earlier steps' interventions
+   * are replayed with the new configuration, unless `restart` is set.
    */
   readonly run?: Partial<LessonRun>;
   /** This step's simulated start time. Default: the previous step's end, or the lesson's start if `restart` is set. */
   readonly startsAt?: Micros;
   /** The service and key to display and measure from this lesson step on. */
   readonly shown?: ShownData;
-  /** Pauses the simulation until the learner triggers the step's first intervention. */
+  /** If set, the simulation pauses until the learner triggers the step's first intervention. */
   readonly gate?: 'press';
   readonly interventions?: readonly TimedLessonIntervention[];
   /** The step's duration in simulated time. */
   readonly duration?: Micros;
-  /** Simulated seconds per real second. If absent, playback chooses its own speed. */
+  /**
+   * The playback speed, in simulated seconds per real second. If it is absent, the player chooses a
+   * speed.
+   */
   readonly speed?: number;
-  /** Marks a step that ends at the moment which the lesson is about. */
+  /** True if the step ends at the key moment of the lesson. */
   readonly decisive?: true;
   /** Conditions that must hold at the end of the step for its caption to be true. */
   readonly assertions?: readonly Condition[];
   readonly figure?: LessonFigure;
-  /** The view under the map, from this step on; null for none. A `figure` takes its place once its step has played. */
+  /**
+   * The view of the protocol's internals to show under the map, from this step on, or null to
+   * remove the view. Once a step with a `figure` has played, the figure replaces this view.
+   */
   readonly mechanism?: Mechanism | null;
-  /** Index of the earlier step whose run counts as the previous run. */
+  /**
+   * The index of the earlier step whose run this step is compared with. The default is the previous
+   * step.
+   */
   readonly comparesWith?: number;
   readonly bet?: Bet;
   readonly exercise?: Exercise;
@@ -186,10 +225,16 @@ export interface Lesson {
   readonly id: string;
   readonly run: LessonRun;
   readonly startsAt: Micros;
-  /** False for a lesson that is not about places. A step's `mechanism` then takes the map's room. */
+  /**
+   * False to hide the map, for a lesson in which geography does not matter. The step's `mechanism`
+   * view then uses the map's space.
+   */
   readonly map?: boolean;
   readonly steps: readonly LessonStep[];
-  /** Texts by language. Built-in lessons keep theirs in the app's translation catalogues. */
+  /**
+   * The lesson's texts by language. Built-in lessons keep their texts in the app's translation
+   * files instead.
+   */
   readonly text?: Readonly<Partial<Record<'en' | 'hi-Latn' | 'hi', LessonWords>>>;
 }
 

@@ -1,18 +1,30 @@
-/** Reads an address as chat apps, mail and people pass it on. The page and the commands all read links through this. */
+/**
+ * Parses a URL that may have been altered on its way through a chat app, an email or a sentence.
+ * Both the web page and the CLI read all share links through this module.
+ */
 
-/** What a sentence, a bracket or a chat app leaves after an address, also escaped. The last is Hindi's full stop. */
+/**
+ * Matches the punctuation and whitespace that can end up after a URL in running text, whether
+ * literal or percent-encoded. `।` is the Hindi full stop.
+ */
 const TRAILING = /(?:[\s.,;:!)\]>'"*।”’…]|%(?:0[AD]|2[0279CE]|3E|5D|E0%A5%A4|E2%80%..)){1,9}$/i;
-/** A run's link, or the short address of a lesson's step. */
+/**
+ * Matches the valid start of a fragment: either an encoded run (`1.…`), or the short name of a
+ * lesson step, such as `pending-4`.
+ */
 const FRAGMENT = /^\d+\.[\w-]*|^[\w-]+/;
-/** Where a mail filter has escaped the `#` of either. */
+/**
+ * Matches a `#` that a mail filter has percent-encoded, in front of an encoded run or the short
+ * name of a lesson step.
+ */
 const ESCAPED_HASH = /%(?:25)?23(?=\d+\.[\w-]{4}|[a-z-]+-\d)/i;
 
 export interface Address {
-  /** Everything before the query. */
+  /** The part of the URL before the query. */
   readonly page: string;
-  /** Without `?`. */
+  /** The query string, without the leading `?`. */
   readonly query: string;
-  /** Without `#`. Null if the address has none. */
+  /** The fragment without the leading `#`, or null if the URL has no fragment. */
   readonly fragment: string | null;
 }
 
@@ -28,7 +40,9 @@ export function readAddress(text: string): Address {
   };
 }
 
-/** The fragment of an address. A text without `#` is taken as a fragment. */
+/**
+ * Returns the fragment of a URL. If the text has no `#`, the whole text is treated as a fragment.
+ */
 export const fragmentIn = (text: string): string =>
   readAddress(text).fragment ?? readAddress(`#${text.trim()}`).fragment!;
 

@@ -10,7 +10,10 @@ const STEP = 1024;
 
 export const toBase64Url = (bytes: Uint8Array): string => base64urlnopad.encode(bytes);
 
-/** Null if the text is not base64url. Spare bits are dropped, since a chat may have stuck `_` or a word to a link. */
+/**
+ * Decodes base64url text, or returns null if the text is invalid. Leftover bits at the end are
+ * ignored, because a chat app may have appended `_` or a word to the link.
+ */
 export function fromBase64Url(text: string): Uint8Array | null {
   try {
     const whole = text.padEnd(4 * Math.ceil(text.length / 4), 'A');
@@ -20,7 +23,10 @@ export function fromBase64Url(text: string): Uint8Array | null {
   }
 }
 
-/** `dictionary` is a preset deflate dictionary, which the decoder must also use. */
+/**
+ * Compresses text with deflate. `dictionary` is a preset dictionary, which the decoder must also
+ * use.
+ */
 export function compress(text: string, dictionary: string): Uint8Array {
   return deflateSync(strToU8(text), { level: 9, mem: 8, dictionary: strToU8(dictionary) });
 }

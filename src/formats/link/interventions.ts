@@ -1,7 +1,13 @@
 /**
- * Encodes interventions as a flat integer list (version 1): a code, the time since the previous one, then the
- * arguments. Ids are indexes into the resolved scenario. Codes are append-only.
+ * Encodes a run's interventions (its requests and faults) as a flat list of integers, for version 1
+ * share links.
  *
+ * Each intervention is written as a code, the time since the previous intervention, and then its
+ * arguments. Hosts, fibres, clients, keys and services are written as indexes into the resolved
+ * scenario. New codes may be added, but an existing code must never change, because links that
+ * users have already shared must keep working.
+ *
+ * The codes and their arguments are:
  * - 0 cut, 2 heal: count, fibres...
  * - 1 cut: count, fibres..., where...
  * - 3 crash, 4 restart, 12 pause, 13 resume: host
@@ -9,21 +15,22 @@
  * - 6 pay, 7 add, 21 replace: client, key, amount
  * - 8 block, 9 unblock, 10 hold, 11 release: count, from, to...
  * - 14 skew: host, offset
- * - 15 set: what (loss, extra, disk), fibre or host, value (loss in millionths)
+ * - 15 set: what (loss, extra, disk, rate), fibre or host (omitted for rate), value (loss in
+ *   millionths)
  * - 16 storm: count, fibres..., duration
  * - 17 move: client, host
  * - 18 members: service, count, hosts...
  * - 19 switch: service, mode
- * - 20 message: deed, class, from, to, relayed, client, operation, nth, duration
+ * - 20 message: action, class, from, to, relayed, client, operation, nth, duration
  * - 22 act: client, key, index among the data type's actions, fields in order...
- * - 23 answer: client, count (0 or 1), tells...
+ * - 23 answer: client, count (0 or 1), reply value...
  * - 24 takeover, 25 transfer: service, host, delay, count, hosts...
  * - 26 crash that loses its messages: host
  * - 27 timeout: host, timer
  * - 28 give-up, 29 resend: client
  *
- * In code 20, hosts and client are 1-based, with 0 for none. In codes 22 and 27, a string is its length followed by its
- * UTF-16 units.
+ * In code 20, the hosts and the client are 1-based, and 0 means none. In codes 22 and 27, a string
+ * is written as its length followed by its UTF-16 code units.
  */
 import { keyActForms, parseSetPath, setPath, SHARES } from '../../engine/internal.ts';
 import type {

@@ -1,6 +1,13 @@
 /**
- * Encodes a run and a playhead as a URL fragment: `1.` + base64url(deflate(JSON tuple)). Tuple fields are append-only,
- * and every released version must stay decodable. Decoding never throws and does bounded work.
+ * Encodes and decodes share links. A link stores a run and its playhead (the current playback time)
+ * in a URL fragment of the form `1.` + base64url(deflate(JSON tuple)).
+ *
+ * `AT` gives each field's position in the tuple. The value 0 means a field's default, and trailing
+ * zeros are omitted. New fields may only be appended, because every link from a released version
+ * must stay decodable.
+ *
+ * Links are untrusted input, so decoding never throws, and it limits both the length of the link
+ * and its decompressed size.
  */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario, Language } from '../../engine/internal.ts';
@@ -30,7 +37,10 @@ export type Lock = (typeof LOCKS)[number];
 export interface LinkContent {
   readonly run: Run;
   readonly playhead: Micros;
-  /** How far the run had been played, if that is later than `playhead`. */
+  /**
+   * The furthest time to which the run had been played. It is present only if it is later than
+   * `playhead`.
+   */
   readonly playedUntil?: Micros;
   /** First 32 bits of the trace hash at the playhead, or null if the sender did not have it. */
   readonly prefixHash: number | null;
@@ -48,11 +58,17 @@ export interface LinkContent {
   /** The service and key to display. Null means the run's default. */
   readonly shown: NonNullable<Scenario['shown']> | null;
   readonly lesson: LessonPlace | null;
-  /** The challenge that the run's code was written for. */
+  /** The id of the coding challenge that the run's custom protocol was written for. */
   readonly challenge?: string;
-  /** The settings chosen under Tunable, while another mode is on. */
+  /**
+   * The settings that the user chose in Tunable (quorum) mode, saved while the run uses another
+   * mode.
+   */
   readonly savedTunableSettings?: Run['settings'];
-  /** Set if the link was opened only up to a limit. Not stored in the URL. */
+  /**
+   * True if the link had more interventions than the limit allows, and the excess was dropped while
+   * decoding. This flag is not stored in the URL.
+   */
   readonly isCutShort?: true;
 }
 
@@ -76,24 +92,30 @@ export type Encoded = LinkResult<string>;
 export const LINK_LENGTH_MAX = 16_000;
 
 export interface LinkLimits {
-  /** In characters. */
+  /** The maximum length of the encoded link, in characters. */
   readonly length: number;
-  /** The decompressed size, in bytes. */
+  /** The maximum decompressed size, in bytes. */
   readonly inflated: number;
   readonly branches: number;
 }
 
-const IN_ADDRESS: LinkLimits = {
+const URL_LINK_LIMITS: LinkLimits = {
   length: LINK_LENGTH_MAX,
   inflated: 256_000,
   branches: BRANCHES_MAX,
 };
-/** The browser's storage holds a run in the same format, with all its branches, and as large as the storage is. */
+/**
+ * The limits for a run that is saved in browser storage. It uses the same format as a link, but
+ * keeps all its branches and may be as large as the storage allows.
+ */
 export const IN_STORAGE: LinkLimits = { length: 5_000_000, inflated: 100_000_000, branches: 1000 };
 
 interface ReadOptions {
   readonly limits?: LinkLimits | undefined;
-  /** Leaves out the interventions past the limit, in place of refusing the link. */
+  /**
+   * If true, interventions beyond the limit are dropped. Otherwise a link with too many
+   * interventions is rejected.
+   */
   readonly cutsShort?: boolean;
 }
 
@@ -129,7 +151,7 @@ const AT = {
  */
 export function encodeLink(
   given: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
-  limits = IN_ADDRESS,
+  limits = URL_LINK_LIMITS,
 ): Encoded {
   const link: LinkContent = { ...LINK_DEFAULTS, ...given };
   const run = packRun(link.run);
@@ -154,7 +176,7 @@ export function encodeLink(
     branches: branches.value,
     compare: compare.value,
     // The index of the displayed key is stored plus one, so that 0 can mean the default key.
-    shown: 1 + focusableKeys(link.run).findIndex((one) => isSameRunPart(one, link.shown)),
+    shown: 1 + focusableKeys(link.run).findIndex((candidate) => isSameRunPart(candidate, link.shown)),
     language: link.language === null ? 0 : LINK_LANGUAGES.indexOf(link.language) + 1,
     lesson: packLesson(link.lesson),
     lock: LOCKS.indexOf(link.lock),
@@ -178,7 +200,7 @@ export function encodeLink(
 
 /** Decodes a share link, given as a whole URL or as its fragment with or without the `#`. */
 export function decodeLink(text: string, options: ReadOptions = {}): Decoded {
-  const { limits = IN_ADDRESS, cutsShort = false } = options;
+  const { limits = URL_LINK_LIMITS, cutsShort = false } = options;
   const tooLong = linkFailure('too-large', '', { limit: limits.length });
   if (text.length > limits.length + 2_000) return tooLong;
   const fragment = fragmentIn(text);

@@ -1,7 +1,9 @@
 /**
- * Encodes what interventions mean as a flat integer list: for each meaning, the intervention's index, a code, and the
- * arguments. Ids are indexes into the resolved scenario. Codes are append-only.
+ * Encodes the `meant` field of interventions as a flat list of integers. That field records the
+ * user's intent, such as "crash whichever host is the leader", separately from the concrete target.
  *
+ * Each entry is the intervention's index, a code, and the arguments. Ids are written as indexes
+ * into the resolved scenario. New codes may be added, but existing codes must never change:
  * - 0 leaderOf: service
  * - 1 follows: fault
  * - 2 ledBy: service, host
@@ -31,7 +33,10 @@ export function packMeanings(
   );
 }
 
-/** Returns null if the list is truncated or has an invalid code or index. */
+/**
+ * Decodes `numbers` and returns the interventions with their `meant` fields filled in. Returns null
+ * if the list is truncated or has an invalid code or index.
+ */
 export function withMeanings(
   interventions: readonly Intervention[],
   numbers: readonly number[],
@@ -41,10 +46,10 @@ export function withMeanings(
   const all = [...interventions];
   while (!reader.done) {
     const index = reader.next();
-    const one = all[index];
-    const meant = one && unpack(one, reader, scenario);
+    const intervention = all[index];
+    const meant = intervention && unpack(intervention, reader, scenario);
     if (!meant || reader.isCorrupt) return null;
-    all[index] = { ...one, meant: { ...one.meant, ...meant } };
+    all[index] = { ...intervention, meant: { ...intervention.meant, ...meant } };
   }
   return all;
 }

@@ -1,4 +1,7 @@
-/** Reads a link's flat list of integers. A read past its end, or of an unknown id, marks it as corrupt. */
+/**
+ * Reads the flat list of integers in a share link from start to end. Reading past the end, or
+ * reading an index that matches no id, sets `isCorrupt` instead of throwing.
+ */
 export class PackedNumberReader {
   isCorrupt = false;
   private offset = 0;

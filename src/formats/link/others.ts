@@ -1,7 +1,10 @@
 /**
- * Encodes a share link's saved branches and side-by-side runs as differences from its main run. Each is a tuple:
- * [number of shared interventions, remaining interventions, mode, settings, seed, scenario, meanings], with 0 for
- * unchanged. A branch's tuple starts with three more fields: [leftAt, shownUntil, name], and may end with its number.
+ * Encodes the additional runs of a share link: its saved branches, and the runs compared side by
+ * side. To keep the link short, each is stored as its difference from the link's main run.
+ *
+ * A run is the tuple [number of shared interventions, remaining interventions, mode, settings,
+ * seed, scenario, meanings], in which 0 means unchanged. A branch's tuple starts with three more
+ * fields, [leftAt, shownUntil, name], and may end with the branch's number.
  */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
@@ -14,14 +17,15 @@ import { readNumber, readText } from './values.ts';
 export interface LinkBranch {
   readonly name: string | null;
   readonly run: Run;
-  /** In simulated time: where the user left this branch (`leftAt`) and the furthest it played (`shownUntil`). */
+  /** The simulated time at which the user left this branch. */
   readonly leftAt: Micros;
+  /** The furthest simulated time to which this branch was played. */
   readonly shownUntil: Micros;
-  /** Its number in the list of branches. */
+  /** The number that identifies the branch in the list of branches. */
   readonly number?: number;
 }
 
-/** The main run of a share link. Its other runs are encoded as differences from this one. */
+/** The main run of a share link. The link's other runs are encoded as differences from this run. */
 export interface BaseRun {
   readonly run: Run;
   readonly packed: PackedRun;
@@ -146,9 +150,9 @@ function packAll<T>(
   if (items.length > limit) return linkFailure('too-large', part, { limit });
   const packed: unknown[] = [];
   for (const [i, item] of items.entries()) {
-    const one = pack(item);
-    if (!one.ok) return prefixField(`${part}.${i}`, one);
-    packed.push(trimmed(one.value));
+    const result = pack(item);
+    if (!result.ok) return prefixField(`${part}.${i}`, result);
+    packed.push(trimmed(result.value));
   }
   return { ok: true, value: packed.length > 0 ? packed : 0 };
 }
@@ -164,11 +168,11 @@ function readAll<T>(
   if (field.length > limit) return linkFailure('too-large', part, { limit });
   const items: T[] = [];
   for (const [i, fields] of (field as unknown[]).entries()) {
-    const one: LinkResult<T> = Array.isArray(fields)
+    const result: LinkResult<T> = Array.isArray(fields)
       ? read(fields)
       : linkFailure('wrong-type', '', { expected: 'Array' });
-    if (!one.ok) return prefixField(`${part}.${i}`, one);
-    items.push(one.value);
+    if (!result.ok) return prefixField(`${part}.${i}`, result);
+    items.push(result.value);
   }
   return { ok: true, value: items };
 }

@@ -1,4 +1,7 @@
-/** An error in encoding or decoding a share link. i18n/ has a message for each kind. */
+/**
+ * The errors that can occur in encoding or decoding a share link. The translation files have a
+ * message for each kind.
+ */
 import type { Problem, ProblemKind } from '../../engine/internal.ts';
 
 export interface LinkProblem {

@@ -23,8 +23,11 @@ export interface PackedRun {
   /** An index into the built-in scenarios, or an inline scenario. */
   readonly scenario: unknown;
   /**
-   * Index into `LINK_MODES` plus one; 0 means the scenario's own mode. If the run's first setting is `hedgedRequests=true`, as
-   * in every new playground run, that setting is left out and this is -2 minus the usual number, which stays negative when others.ts adds 1.
+   * The run's mode, as its index in `LINK_MODES` plus one. 0 means the scenario's own mode.
+   *
+   * Every new playground run has `hedgedRequests=true` as its first setting. To save space, that
+   * setting is left out of `settings`, and the mode is stored as -2 minus its usual number instead.
+   * The offset is 2 so that the number stays negative when others.ts adds 1 to it.
    */
   readonly mode: unknown;
   /** The run's settings as [path, value] pairs, or the number 0 if it has none. */
@@ -32,12 +35,18 @@ export interface PackedRun {
   readonly seed: unknown;
   /** The interventions as a flat list of integers (see interventions.ts), or the number 0 if the run has none. */
   readonly interventions: unknown;
-  /** What they mean (see meanings.ts), or the number 0. */
+  /**
+   * The interventions' `meant` fields as a flat list of integers (see meanings.ts), or the number 0
+   * if there are none.
+   */
   readonly meanings: unknown;
   readonly engineRevision: unknown;
 }
 
-/** What reading the runs of one link may do, and what it has found. */
+/**
+ * State that is shared while the runs of one link are decoded. `cutsShort` allows dropping
+ * interventions beyond the limit, and `found.isCutShort` records that some were dropped.
+ */
 export interface RunReport {
   readonly cutsShort: boolean;
   readonly found: { isCutShort?: true };
@@ -64,7 +73,11 @@ function scenarioOf(run: Run): LinkResult<Scenario> {
   return unknown ? refusedRun(unknown.problem) : { ok: true, value };
 }
 
-/** Machines and links have the same positions in every layout: those of the usual layout, and then the other machines. */
+/**
+ * Returns the scenario with the host and fibre lists that a link's indexes refer to. These lists do
+ * not depend on the run's replica layout: they hold the default layout's hosts and fibres, followed
+ * by the hosts that only other layouts use.
+ */
 function withAllMachines(scenario: Scenario, run: Run): Scenario {
   const usual =
     replicasSettingOf(run) === undefined
@@ -74,7 +87,7 @@ function withAllMachines(scenario: Scenario, run: Run): Scenario {
   return { ...scenario, hosts: [...usual.hosts, ...others], fibres: usual.fibres };
 }
 
-/** Every (service, key) pair of the run that the UI can display, in scenario order. */
+/** Returns every (service, key) pair of the run that the UI can display, in scenario order. */
 export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>[] {
   const scenario = scenarioOf(run);
   const services = scenario.ok ? Object.entries(scenario.value.services) : [];
@@ -88,7 +101,7 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   if (run.interventions.length > LIMITS.interventions)
     return linkFailure('too-large', 'interventions', { limit: LIMITS.interventions });
   const own = run.interventions.slice(skip);
-  // What the reader would refuse is not written.
+  // Validate the run first, so that the encoder never writes a link that the decoder would reject.
   const valid = checked({ ...run, interventions: own });
   const scenario = valid.ok ? scenarioOf(run) : valid;
   if (!scenario.ok) return scenario;
@@ -114,7 +127,9 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
 export const packSettings = (settings: Run['settings']): unknown =>
   settings.length > 0 ? settings.map(({ path, value }) => [path, value]) : 0;
 
-/** Reads settings that are kept beside `run`, and not applied to it. */
+/**
+ * Decodes and validates settings that the link saves alongside `run` without applying them to it.
+ */
 export function readSavedSettings(field: unknown, run: Run): LinkResult<Run['settings']> {
   if (field === 0) return { ok: true, value: [] };
   const { scenario, ...rest } = run;
@@ -123,7 +138,7 @@ export function readSavedSettings(field: unknown, run: Run): LinkResult<Run['set
   return read.ok ? { ok: true, value: read.value.settings } : refusedRun(read.problem);
 }
 
-/** Encodes a built-in scenario as its index; a custom one stays inline. */
+/** Encodes a built-in scenario as its index. A custom scenario is stored inline. */
 function scenarioField(scenario: Run['scenario']): number | Scenario {
   if (typeof scenario !== 'string') return scenario;
   return BUILT_IN.findIndex(({ name }) => name === scenario);
@@ -167,7 +182,10 @@ function checked({ scenario, ...rest }: Run): LinkResult<Run> {
   return resolves.ok ? run : resolves;
 }
 
-/** Decodes a share link's run except for its interventions. Decoding those needs the resolved scenario. */
+/**
+ * Decodes a share link's run without its interventions, which can be decoded only once the scenario
+ * is resolved.
+ */
 function readBare(packed: PackedRun, validated?: Run['scenario']): LinkResult<Run> {
   let { scenario } = packed;
   if (typeof scenario === 'number') {

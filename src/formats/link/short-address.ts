@@ -11,7 +11,7 @@ export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
 
 export function readShortFragment(address: string): LinkContent | null {
   const [, id, number] = /^([a-z][a-z\d-]*)-(\d+)$/.exec(fragmentIn(address).toLowerCase()) ?? [];
-  const lesson = ADDRESSED_LESSONS.find((one) => one.id === id);
+  const lesson = ADDRESSED_LESSONS.find((candidate) => candidate.id === id);
   const step = Number(number) - 1;
   const scene = lesson && scenesOf(lesson)[step];
   if (!scene) return null;

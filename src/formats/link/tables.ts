@@ -1,6 +1,8 @@
 /**
- * The numbers by which links name things that are defined elsewhere, so that those can be reordered freely. The
- * compiler asks for each new member here. Give it the next number, and never change a released one.
+ * The numbers that share links use for enum values that are defined elsewhere, such as modes and
+ * languages. Fixing the numbers here means that the original definitions can be reordered freely.
+ * Adding a value to such a type causes a compile error here: give the value the next free number,
+ * and never change a number that has been released.
  */
 import type {
   Language,
@@ -12,7 +14,7 @@ import type {
   SwitchableMode,
 } from '../../engine/internal.ts';
 
-/** Lists the members, each at its number. */
+/** Returns an array in which each member is at the index given by its number. */
 function table<Member extends string>(numbers: Record<Member, number>): readonly Member[] {
   const members: Member[] = [];
   for (const member of Object.keys(numbers) as Member[]) members[numbers[member]] = member;

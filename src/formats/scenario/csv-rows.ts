@@ -1,14 +1,20 @@
 import Papa from 'papaparse';
 
 export interface CsvRow {
-  /** The line on which the row begins, from 1. */
+  /** The 1-based number of the line on which the row begins. */
   readonly line: number;
   readonly cells: readonly string[];
-  /** True if a quote is not closed where its cell ends, so that the cell has swallowed what follows. */
+  /**
+   * True if a quoted cell is not properly closed. Such a cell also contains the text that follows
+   * it.
+   */
   readonly hasStrayQuote: boolean;
 }
 
-/** Reads text whose lines end in `\n`. Rows for which `convert` gives null are left out. */
+/**
+ * Parses CSV text whose lines end in `\n`, and converts each row. Rows for which `convert` returns
+ * null are left out.
+ */
 export function csvRows<Row>(
   text: string,
   delimiter: string,

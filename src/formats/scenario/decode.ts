@@ -2,19 +2,26 @@
 import { TextDecoder, getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-browser.js';
 
 /**
- * The encodings that the manual names; the Encoding Standard reads "ASCII" as Windows-1252. Given a free choice, chardet
- * takes most class lists in Windows-1252 for Shift JIS, as links resemble no language.
+ * The encodings to choose between, which are those that the manual lists. The Encoding Standard
+ * treats "ASCII" as Windows-1252. Without this restriction, chardet misdetects most Windows-1252
+ * lists of students' links as Shift JIS, because links do not resemble any language.
  */
 const ENCODINGS = ['UTF-8', 'UTF-16LE', 'UTF-16BE', 'ASCII'];
 
-/** A binary file yields garbage, which parsers reject. */
+/**
+ * Detects the encoding of a file's bytes and decodes them. A binary file yields garbage, which the
+ * parsers then reject.
+ */
 export async function decoded(bytes: Uint8Array): Promise<string> {
   const { analyse } = await import('chardet');
   const likeliest = analyse(bytes).find(({ name }) => ENCODINGS.includes(name));
   return legacyHookDecode(bytes, likeliest?.name);
 }
 
-/** A stream cannot be judged as a whole, so it is UTF-8 unless it has a byte order mark. */
+/**
+ * Decodes a stream of bytes to text. Encoding detection would need the whole input, so the stream
+ * is read as UTF-8 unless it starts with a byte order mark.
+ */
 export async function* decodedStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   for await (const bytes of pieces) {

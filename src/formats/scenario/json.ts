@@ -1,4 +1,10 @@
-/** A JSON reader that accepts comments, trailing commas, code fences and Unicode spaces. Never throws. */
+/**
+ * A lenient JSON parser for files that people write by hand or paste. It accepts comments, trailing
+ * commas, Markdown code fences and Unicode spaces, and it never throws.
+ *
+ * Text that jsonc-parser would reject is first replaced with spaces of the same length. All offsets
+ * therefore stay valid, and errors can name the right line and column.
+ */
 import { getLocation, getNodeValue, parseTree } from 'jsonc-parser';
 import type { Node, ParseError } from 'jsonc-parser';
 import { LIMITS, matcher } from '../../engine/internal.ts';
@@ -7,9 +13,12 @@ import { firstSyntaxError } from './syntax-error.ts';
 
 export interface ParsedJson {
   readonly value: unknown;
-  /** The 1-based line of the field at this path, or of its nearest existing ancestor. */
+  /** Returns the 1-based line of the field at this path, or of its nearest existing ancestor. */
   readonly lineOf: (path: string) => number;
-  /** Paths of fields repeated in an object with a different value. The last value wins. */
+  /**
+   * The paths of fields that appear more than once in an object, with different values. The last
+   * value is used.
+   */
   readonly duplicatePaths: readonly string[];
 }
 
@@ -20,7 +29,7 @@ export const TOO_LONG: Problem = {
 };
 
 export function readJson(written: string): Parsed<ParsedJson> {
-  const { text, tooDeepOffset } = plain(unfenced(written));
+  const { text, tooDeepOffset } = blankIgnoredText(unfenced(written));
   const lineAt = (offset: number): number => text.slice(0, offset).split(/\r\n|\r|\n/).length;
   const refused = (problem: Problem): Parsed<ParsedJson> => ({ ok: false, problem });
   if (tooDeepOffset !== null) {
@@ -71,7 +80,7 @@ const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORE
  * Replaces `#` comments and non-standard whitespace with blanks, preserving offsets. `tooDeepOffset` is the offset at
  * which the text nests too deeply for the parser, or null.
  */
-function plain(text: string): { readonly text: string; readonly tooDeepOffset: number | null } {
+function blankIgnoredText(text: string): { readonly text: string; readonly tooDeepOffset: number | null } {
   const parts: string[] = [];
   let done = 0;
   let depth = 0;
@@ -85,7 +94,9 @@ function plain(text: string): { readonly text: string; readonly tooDeepOffset: n
   return { text: parts.join('') + text.slice(done), tooDeepOffset: null };
 }
 
-/** Offset of the field at this path, or of its nearest existing ancestor. */
+/**
+ * Returns the offset in the text of the field at this path, or of its nearest existing ancestor.
+ */
 function offsetOf(root: Node, path: string): number {
   let node = root;
   let offset = root.offset;
@@ -97,7 +108,8 @@ function offsetOf(root: Node, path: string): number {
     // A field name may itself contain dots, so first try the rest of the path as one name.
     const rest = steps.slice(at).join('.');
     const step = names.includes(rest) ? rest : first;
-    // The path uses canonical field names, which the text may spell differently.
+    // Fall back to a loose match, because the path uses canonical field names and the text may
+    // spell them differently.
     const name = names.includes(step) ? step : matcher(names)(step);
     const part = node.children?.[names.lastIndexOf(name ?? step)];
     if (!part) break;

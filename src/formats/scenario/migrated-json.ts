@@ -1,4 +1,7 @@
-/** Migrates a file's JSON, and still finds the line of each field. */
+/**
+ * Migrates a file's JSON to the current field names, while keeping track of each field's line in
+ * the original text.
+ */
 import type { Migration, Parsed, Problem, Renaming } from '../../engine/internal.ts';
 import { readJson } from './json.ts';
 import type { ParsedJson } from './json.ts';
@@ -7,7 +10,8 @@ export function migratedJson(json: ParsedJson, migrate: Migration): ParsedJson {
   const renamings: Renaming[] = [];
   const value = migrate(json.value, (renaming) => renamings.push(renaming));
   const lineOf = (path: string): number => {
-    // A field is reported before those inside it, so the last that matches is the nearest.
+    // Find the most specific renaming that covers this path. A parent field is reported before its
+    // children, so that is the last match.
     const found = renamings.findLast((renaming) => `${path}.`.startsWith(`${renaming.path}.`));
     return json.lineOf(found ? found.writtenPath + path.slice(found.path.length) : path);
   };

@@ -35,13 +35,16 @@ export interface RunFile {
   readonly playhead: Micros | null;
   /** The file's JSON, with spellings normalized. */
   readonly json: ParsedJson;
-  /** True if the file gives the scenario's field at `path` as a number without a unit. */
+  /** Returns whether the file gives the scenario's field at `path` as a number without a unit. */
   readonly lacksUnit: (path: string) => boolean;
 }
 
 export type ReadRunFile =
   | { readonly ok: true; readonly file: RunFile }
-  /** `data` is the parsed file, or undefined if it is not valid JSON. */
+  /**
+   * The result for an invalid file. `data` is the parsed content, or undefined if the file is not
+   * valid JSON.
+   */
   | {
       readonly ok: false;
       readonly problem: Problem;
@@ -49,7 +52,10 @@ export type ReadRunFile =
       readonly data?: unknown;
     };
 
-/** Maximum file size in bytes: enough for the longest allowed text in UTF-16, plus a BOM. */
+/**
+ * The maximum file size in bytes. It allows the longest permitted text in UTF-16, plus a byte order
+ * mark.
+ */
 export const BYTES_MAX = 2 * LIMITS.text + 2;
 
 export function readRunFile(text: string): ReadRunFile {
@@ -83,7 +89,7 @@ function migrationOf(json: ParsedJson): Migration {
 }
 
 function refusal(json: ParsedJson, problems: readonly Problem[]): ReadRunFile {
-  const [problem, ...otherProblems] = problems.map((one) => withLine(json, one));
+  const [problem, ...otherProblems] = problems.map((found) => withLine(json, found));
   return { ok: false, problem: problem!, otherProblems, data: json.value };
 }
 
@@ -110,11 +116,12 @@ function carriedProblems(run: Run, path: string): readonly Problem[] {
   }
   if (builtInSystem(system)) return [];
   const choices = builtInSystems()
-    .map((one) => one.scenario.name)
+    .map((candidate) => candidate.scenario.name)
     .join(', ');
   return [{ kind: 'unknown-reference', path, parameters: { what: 'system', id: system, choices } }];
 }
 
+/** Returns a new run of the scenario, with seed 1 and no settings or interventions. */
 export const firstRun = (scenario: Run['scenario']): Run => ({
   scenario,
   settings: [],
@@ -141,7 +148,10 @@ function parseLeniently(written: ParsedJson) {
 const isResolvable = (run: Run): boolean =>
   (typeof run.scenario !== 'string' && run.settings.length === 0) || resolveScenario(run).ok;
 
-/** All problems in the file's scenario, with paths relative to the file. Other fields are not checked. */
+/**
+ * Returns all problems in the file's scenario, with paths relative to the file. The file's other
+ * fields are not checked.
+ */
 function problemsIn(json: ParsedJson): readonly Problem[] {
   if (!isRun(json)) return isGroup(json.value) ? scenarioProblems(json.value) : [];
   const { scenario } = json.value as { readonly scenario: unknown };
@@ -175,7 +185,10 @@ function freshRun({ value }: ParsedJson): ReturnType<typeof parseRun> {
   return scenario.ok ? { ok: true, value: firstRun(scenario.value) } : scenario;
 }
 
-/** The file line to report for a problem at `path` in `run`, or null if that field did not come from the file. */
+/**
+ * Returns the line of the file to report for a problem at `path` in `run`, or null if that field
+ * did not come from the file.
+ */
 export function lineOfField({ run: own, json }: RunFile, run: Run, path: string): number | null {
   const setting = unfitSetting(run);
   if (setting !== null) {

@@ -1,8 +1,13 @@
+/**
+ * Diagnoses JSON syntax errors. It combines the parser's error code with the text around the error
+ * to recognize common mistakes, such as curly quotes or a missing comma.
+ */
+
 import { createScanner, printParseErrorCode } from 'jsonc-parser';
 import type { ParseError } from 'jsonc-parser';
 
 export interface JsonSyntaxError {
-  /** The kind of syntax error, as a key of the `flaws` messages in i18n/problems. */
+  /** The kind of syntax error, as a key of the translated `flaws` messages. */
   readonly why: string;
   readonly found: string;
   readonly offset: number;
@@ -11,7 +16,10 @@ export interface JsonSyntaxError {
 /** Number of characters inspected and quoted on each side of the error. */
 const AROUND = 20;
 
-/** Error kinds, each with patterns for the text before and after the error position. The first match wins. */
+/**
+ * The recognizable kinds of error, each with patterns for the text before and after the error
+ * position. The first match wins.
+ */
 const PATTERNS: readonly (readonly [why: string, before: RegExp, behind: RegExp])[] = [
   ['doubled-quotes', /""$/, /^\w/],
   ['doubled-quotes', /"$/, /^"/],
@@ -57,7 +65,7 @@ export function firstSyntaxError(
   if (code === 'CommaExpected' && /^[}\]]/.test(behind))
     return syntaxErrorAt(text, offset, 'closing');
   const isLast = text.slice(offset + length).trim() === '';
-  if (isLast && codes.some((each) => each.startsWith('Close'))) {
+  if (isLast && codes.some((errorCode) => errorCode.startsWith('Close'))) {
     return syntaxErrorAt(text, offset, 'cut-off');
   }
   const pattern = PATTERNS.find(([, left, right]) => left.test(before) && right.test(behind));

@@ -1,3 +1,8 @@
+/**
+ * Serializes a system (a scenario with its demos, metrics and texts) as JSON that is formatted for
+ * editing by hand.
+ */
+
 import { LIMITS, writtenSystem } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 

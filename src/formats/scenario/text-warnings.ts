@@ -1,4 +1,7 @@
-/** Warnings about a system file's text: unused keys, and `$name` placeholders that are never filled in. */
+/**
+ * Warnings about the `text` section of a system file: keys that nothing uses, and `$name`
+ * placeholders that are never filled in.
+ */
 import {
   MODES,
   KINDS,
@@ -20,7 +23,7 @@ const idsOf = (all: readonly { readonly id?: string }[] = []): string[] =>
 const keysOf = (prefix: string, ids: readonly string[], ...suffixes: string[]): string[] =>
   ids.flatMap((id) => [
     `${prefix}.${id}`,
-    ...suffixes.map((suffixe) => `${prefix}.${id}.${suffixe}`),
+    ...suffixes.map((suffix) => `${prefix}.${id}.${suffix}`),
   ]);
 
 /** Returns each id plus its generic form with `#` for the trailing number: `fan-1` and `fan-#`. */
@@ -62,13 +65,13 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
 
 function keysOfRecord(record: SystemRecord): string[] {
   const { demos = [], views = [], predictions = [], variants, claims, readings, exercise } = record;
-  const sliders = [record, ...views].flatMap((one) => one.sliders ?? []);
+  const sliders = [record, ...views].flatMap((owner) => owner.sliders ?? []);
   const places = [
     ...idsOf(record.scenario.hosts),
     ...Object.keys(record.scenario.services),
     ...record.scenario.cuts.flatMap(({ groups }) => groups.map(({ name }) => name)),
   ];
-  const sayings = [
+  const captioned = [
     ...demos.flatMap(({ steps }) => steps),
     ...[record, ...demos].flatMap(({ endings = [] }) => endings),
     ...(record.prediction?.options ?? []),
@@ -77,7 +80,7 @@ function keysOfRecord(record: SystemRecord): string[] {
   return [
     ...(record.prediction ? ['prediction'] : []),
     ...predictions.map(({ demo }) => `demo.${demo}.prediction`),
-    ...sayings.flatMap(({ caption }) => caption ?? []),
+    ...captioned.flatMap(({ caption }) => caption ?? []),
     ...keysOf('demo', idsOf(demos), 'see', 'gloss', 'next', 'rule'),
     ...keysOf('chapter', idsOf(record.chapters), 'question', 'setting'),
     ...(exercise
@@ -95,7 +98,10 @@ function keysOfRecord(record: SystemRecord): string[] {
   ];
 }
 
-/** The keys of the texts that would word a sum of money. The page has its own words for money. */
+/**
+ * Returns the keys of the texts that would describe a value that is a sum of money. Such texts are
+ * ignored, because the app has fixed wording for money.
+ */
 function moneyKeys(record: SystemRecord): string[] {
   const adjustable = adjustableFields(record);
   if (adjustable.has('kind') || adjustable.has('unit')) return [];
@@ -106,7 +112,10 @@ function moneyKeys(record: SystemRecord): string[] {
   );
 }
 
-/** Maps the key of each text that is shown only beside another part of the file to that part, if it is absent. */
+/**
+ * Finds the texts that are never shown because another part of the file is missing. The result maps
+ * each such text's key to the missing part.
+ */
 function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   const { views = [], grid, scenario, text = {} } = record;
   const written = new Set(Object.values(text).flatMap((sentences) => Object.keys(sentences)));

@@ -1,4 +1,7 @@
-/** Warnings about fields that are valid, but have no effect beside the scenario's other settings. */
+/**
+ * Warnings about fields that are valid, but have no effect because of the scenario's other
+ * settings.
+ */
 import {
   AS_SHIPPED,
   MODES,
@@ -15,7 +18,11 @@ import type { ScenarioWarning } from './warnings.ts';
 
 type Service = Scenario['services'][string];
 
-/** If `applies`, the `fields` have no effect because of `setting`, which is written as `name` or `name: value`. */
+/**
+ * A rule for detecting unused fields. If `applies` is true, the `fields` have no effect because
+ * `setting` is missing (`needs-setting`) or overrides them (`overridden`). `setting` is written as
+ * `name` or `name: value`.
+ */
 type Rule = readonly [
   applies: boolean,
   fields: readonly string[],
@@ -34,7 +41,10 @@ const check = (
       .map((name) => ({ kind, path: path + name, parameters: { name, setting } })),
   );
 
-/** A protocol's settings count only if the service can come to run that protocol. */
+/**
+ * Returns rules that flag the settings of each protocol that the service can never run, not even
+ * after a change of mode.
+ */
 function protocolRules(id: string, service: Service, interventions: Run['interventions']): Rule[] {
   const switches = interventions.flatMap((intervention) =>
     intervention.kind === 'switch' && intervention.service === id ? intervention.mode : [],
@@ -116,7 +126,10 @@ function inService(
   ];
 }
 
-/** Sites without a region form one together, so whatever counts by region counts across them. */
+/**
+ * Warns if a service uses a per-region option, such as `LOCAL_QUORUM`, while some of its sites have
+ * no region. All such sites count as one region, so the option would span them.
+ */
 function withoutRegions({ sites, hosts, services }: Scenario): ScenarioWarning[] {
   return Object.entries(services).flatMap(([id, service]) => {
     const used = hosts.flatMap((host) => (service.hosts.includes(host.id) ? host.site : []));
@@ -137,7 +150,7 @@ function withoutRegions({ sites, hosts, services }: Scenario): ScenarioWarning[]
       ['dynamo.perRegion', service.dynamo?.perRegion && 'perRegion'],
     ];
     const [field, name] =
-      fields.find(([, one]) => /^(LOCAL_|EACH_|perRegion)/.test(String(one))) ?? [];
+      fields.find(([, value]) => /^(LOCAL_|EACH_|perRegion)/.test(String(value))) ?? [];
     if (name === undefined) return [];
     return {
       kind: 'no-regions',
@@ -195,7 +208,10 @@ function inClients({ clients, services, duration }: Scenario): ScenarioWarning[]
   });
 }
 
-/** The names of the fields that a strategy, or a system's sliders, variants and demos, can set. */
+/**
+ * Returns the names of the fields that can be changed by a strategy, or by a system's sliders,
+ * variants and demos.
+ */
 export function adjustableFields(data: unknown, found = new Set<string>()): ReadonlySet<string> {
   if (typeof data !== 'object' || data === null) return found;
   if ('path' in data && typeof data.path === 'string') found.add(data.path.split('.').at(-1)!);
@@ -204,9 +220,13 @@ export function adjustableFields(data: unknown, found = new Set<string>()): Read
   return found;
 }
 
-/** Leaves out a field if one of the scenario's own choices can change the setting that it depends on. */
+/**
+ * Returns warnings about the fields that have no effect in this run. A field is not reported if a
+ * strategy, slider, variant or demo can change the setting that it depends on.
+ */
 export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
-  // `asShipped` and `hedgedRequests` fill in settings that the user never wrote.
+  // Ignore `asShipped` and `hedgedRequests`, because they fill in settings that the user never
+  // wrote.
   const written = writtenScenario({
     ...run,
     settings: run.settings.filter(({ path }) => path !== AS_SHIPPED && path !== HEDGED_REQUESTS),

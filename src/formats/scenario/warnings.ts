@@ -31,16 +31,25 @@ export interface ScenarioWarning {
     | 'heals-early'
     /** The field `name` appears twice with different values. */
     | 'twice'
-    /** The field or text `name` has no effect without `setting`, or (`overridden`) with it. */
+    /**
+     * The field or text `name` has no effect, because `setting` is missing (`needs-setting`) or
+     * overrides it (`overridden`).
+     */
     | 'needs-setting'
     | 'overridden'
-    /** The level or field `name` counts by region, but some sites of the service have none. */
+    /**
+     * The consistency level or field `name` works per region, but some of the service's sites have
+     * no region.
+     */
     | 'no-regions'
     /** No service runs on the host `name`. */
     | 'unused-host'
     /** A workload starts at `given` µs, after the scenario's end. */
     | 'starts-late'
-    /** The text `name` words a key that holds money, whose wording is fixed. */
+    /**
+     * The text `name` describes a key that holds money. It is ignored, because the wording for
+     * money is fixed.
+     */
     | 'money-text'
     /** The system defines a text under the key `name`, but nothing uses that text. */
     | 'unused-text'
@@ -60,14 +69,20 @@ export const duplicateFieldWarnings = ({
     parameters: { name: path.split('.').at(-1)! },
   }));
 
-/** True if the value at `path` was written as a number alone. A shorthand such as "2 ms" ends the path early. */
+/**
+ * Returns whether the value at `path` was written as a number without a unit. If the file uses a
+ * shorthand such as "2 ms" for an enclosing object, the shorthand is tested instead.
+ */
 export function isBareNumber(written: unknown, path: string): boolean {
   const [step, ...rest] = path.split('.');
   if (typeof written !== 'object' || written === null) return typeof written === 'number';
   return isBareNumber((written as Record<string, unknown>)[step!], rest.join('.'));
 }
 
-/** A time that came with its unit has that unit, so no other one is suggested for it. */
+/**
+ * Removes the suggestion of another unit from a warning. Use it when the user wrote the time with
+ * an explicit unit.
+ */
 export function withoutUnitHint(warning: ScenarioWarning): ScenarioWarning {
   const { perhaps: _, ...parameters } = warning.parameters;
   return { ...warning, parameters };
@@ -78,11 +93,11 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   const minLatency = minLatencies(scenario);
   return [
     ...tooFar(scenario),
-    ...noTime(scenario, minLatency),
-    ...noLeader(scenario, minLatency),
+    ...deadlineTooShort(scenario, minLatency),
+    ...electionTimeoutTooShort(scenario, minLatency),
     ...tooShort(scenario),
     ...tooSoon(scenario),
-    ...inVain(scenario),
+    ...healsBeforeRequests(scenario),
     ...healsEarly(scenario),
   ];
 }
@@ -99,7 +114,7 @@ function tooFar(scenario: Scenario): ScenarioWarning[] {
   const warnings = tooFast(scenario);
   if (warnings.length === 0) return [];
   const turned = scenario.sites.map((site, index) => {
-    const sites = scenario.sites.with(index, exchanged(site));
+    const sites = scenario.sites.with(index, withSwappedCoordinates(site));
     return { site, index, left: tooFast({ ...scenario, sites }) };
   });
   const [best] = turned.toSorted(
@@ -170,7 +185,7 @@ function leastFields(latency: LatencySpec, path: string): readonly (readonly [st
   }
 }
 
-function noTime({ clients, crowd, hosts }: Scenario, minLatency: MinLatency): ScenarioWarning[] {
+function deadlineTooShort({ clients, crowd, hosts }: Scenario, minLatency: MinLatency): ScenarioWarning[] {
   const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
   const warn = (
     path: string,
@@ -190,14 +205,15 @@ function noTime({ clients, crowd, hosts }: Scenario, minLatency: MinLatency): Sc
   ];
 }
 
-function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[] {
+function electionTimeoutTooShort(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[] {
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
   return scenarioModelCard(scenario).services.flatMap((service): ScenarioWarning[] => {
     const { electionTimeoutMax: given } = service.config as { electionTimeoutMax?: Micros };
     if (given === undefined) return [];
     const { hosts, raft } = scenario.services[service.id]!;
     const places = (raft?.members ?? hosts).map((host) => siteOf.get(host)!);
-    // For each replica, the shortest time in which it could collect a majority of votes as a candidate.
+    // For each replica, compute the shortest time in which it could collect a majority of votes as
+    // a candidate.
     const rounds = places.map((candidate) => {
       const others = places.map((place) => 2 * minLatency(candidate, place)).sort((a, b) => a - b);
       return others[Math.floor(places.length / 2)]!;
@@ -213,17 +229,17 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
 const SOON = 1000;
 
 /**
- * Guesses the intended unit of an implausibly small time. Tries seconds, then ms, and takes the first that fits in
- * `duration`.
+ * Guesses the intended unit of an implausibly small time. It tries seconds and then milliseconds,
+ * and takes the first that fits within `duration`.
  */
-function inRun(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
+function guessIntendedTime(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
   const meant = [1_000_000, 1000].map((unit) => given * unit).find((at) => at <= duration);
   return { given, ...(meant !== undefined && { perhaps: meant }) };
 }
 
 const tooShort = ({ duration }: Scenario): ScenarioWarning[] =>
   duration < SOON
-    ? [{ kind: 'too-short', path: 'duration', parameters: inRun(duration, LIMITS.duration) }]
+    ? [{ kind: 'too-short', path: 'duration', parameters: guessIntendedTime(duration, LIMITS.duration) }]
     : [];
 
 /**
@@ -233,7 +249,7 @@ const tooShort = ({ duration }: Scenario): ScenarioWarning[] =>
 function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
   const index = timeline.findIndex(({ at }) => at > 1 && at < SOON);
   if (index < 0) return [];
-  const parameters = inRun(timeline[index]!.at, duration);
+  const parameters = guessIntendedTime(timeline[index]!.at, duration);
   return [{ kind: 'too-soon', path: `timeline.${index}.at`, parameters }];
 }
 
@@ -241,7 +257,7 @@ function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
  * Warns if a partition heals before the first request. The heal time was probably written in milliseconds instead of
  * microseconds.
  */
-function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
+function healsBeforeRequests({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
   const asked = [
     ...timeline.flatMap(({ kind, at }) => (kind === 'invoke' ? [at] : [])),
     ...clients.flatMap(({ workload }) => (workload ? [workload.start] : [])),
@@ -300,13 +316,16 @@ function minLatencies({ sites, fibres, paths = [] }: Scenario): MinLatency {
 }
 
 const EARTH_KM = 6371;
-/** Propagation delay of light in fibre with a refractive index of 1.468. */
+/**
+ * The propagation delay of light in optical fibre with a refractive index of 1.468, in microseconds
+ * per kilometre.
+ */
 const MICROS_PER_KM = 4.897;
 
-const exchanged = (site: Site): Site =>
+const withSwappedCoordinates = (site: Site): Site =>
   Math.abs(site.lon) <= 90 ? { ...site, lon: site.lat, lat: site.lon } : site;
 
-/** Great-circle distance (haversine formula). */
+/** Returns the great-circle distance in kilometres, by the haversine formula. */
 export function greatCircleKm(a: Pick<Site, 'lon' | 'lat'>, b: Pick<Site, 'lon' | 'lat'>): number {
   const radians = (degrees: number): number => (degrees * Math.PI) / 180;
   const north = radians(b.lat - a.lat);

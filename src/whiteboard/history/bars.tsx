@@ -1,4 +1,8 @@
-/** Draws a history as bars on a line for each process, and marks on them what the selected model shows. */
+/**
+ * Draws a history as draggable bars, with one row per process and one bar per operation. For the
+ * selected consistency model, it numbers the bars in a valid order, or marks the operations that
+ * violate the model.
+ */
 import { useRef } from 'react';
 import type { CSSProperties } from 'react';
 import {
@@ -16,18 +20,24 @@ import type { TypedHistory } from './state.ts';
 import type { HistoryMessages } from './text/en.ts';
 import { useBarMoves } from './use-bar-moves.ts';
 
-/** This many empty columns follow the last bar, so that it can be dragged to the right. */
+/** The number of empty columns after the last bar, which leave room to drag it to the right. */
 const SPARE_COLUMNS = 4;
-/** In em. Below the least width a label would not fit its bar, so the picture scrolls instead. */
+/**
+ * The minimum and maximum width of a column, in em. In a narrower column a label would not fit its
+ * bar, so the picture scrolls instead.
+ */
 const COLUMN_WIDTH = { least: 0.58, most: 1.5 } as const;
 
-/** Null if the history has no gap to close. */
+/** Returns the history's text with its empty gaps removed, or null if it has no gaps. */
 function tighterText(history: TextbookHistory): string | null {
   const tighter = textWithoutGaps(history);
   return tighter === printTextbookHistory(history) ? null : tighter;
 }
 
-/** Below the bars: the direction of time, and a warning if some bars are out of view. */
+/**
+ * The line below the bars. It shows the direction of time, and a warning if some bars are scrolled
+ * out of view.
+ */
 function Axis(props: {
   readonly typed: TypedHistory;
   readonly history: TextbookHistory;
@@ -49,7 +59,7 @@ function Axis(props: {
   );
 }
 
-/** Joins the marks of a linearization, from the first to the last. */
+/** Draws lines that connect the linearization points in order. */
 function MarkLines(props: {
   readonly marks: readonly OrderMark[];
   readonly laneCount: number;
@@ -75,8 +85,9 @@ export function Bars(props: {
   readonly typed: TypedHistory;
   readonly history: TextbookHistory;
   readonly text: HistoryMessages;
+  /** The result of checking the selected consistency model, or null if no model is selected. */
   readonly rung: Rung | null;
-  /** True if the order of `rung` keeps real time. */
+  /** True if the order in `rung` respects real time. */
   readonly isLinearization: boolean;
 }) {
   const { typed, history, text, rung, isLinearization } = props;
@@ -120,7 +131,8 @@ export function Bars(props: {
                   const isForbidding = forbidding.includes(index);
                   return (
                     <div
-                      // A move never reorders the operations of a process, so a bar keeps the focus.
+                      // Use the position as the key. A move never reorders a process's operations,
+                      // so the moved bar keeps its element and the focus.
                       // oxlint-disable-next-line react/no-array-index-key
                       key={position}
                       className="history-bar"

@@ -1,4 +1,7 @@
-/** The sheet that shows the ladder for the board, and follows its steps. */
+/**
+ * The side sheet that lists which consistency models the whiteboard's history satisfies (the
+ * "ladder" of models). It updates as the user steps through the board.
+ */
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { OperationRecord } from '../../engine/internal.ts';
@@ -15,7 +18,10 @@ import { LadderView } from './ladder.tsx';
 import type { HistoryMessages } from './text/en.ts';
 import { loadHistoryMessages } from './text/load.ts';
 
-/** An update both reads and writes, so it is written as a read and a write. */
+/**
+ * Formats an operation in textbook notation, such as `W(x)1`. An update is shown as a read followed
+ * by a write.
+ */
 function recordText(view: BoardView, { op, seen, data, outcome }: OperationRecord): string {
   const spelled = (verb: string, value: number | null = null): string =>
     `${verb}(${keyName({ view }, op.key)})${valueText({ view }, op.key, value)}`;

@@ -1,23 +1,31 @@
-/** A typed history as the value of its page's query parameter, and as a file of My work. */
+/**
+ * Encodes the text of a history that the user typed, both as a URL query parameter and as a saved
+ * file in "My work".
+ */
 import { orNull } from '../../app/my-work/library.ts';
 import type { WorkContent } from '../../app/state/work.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from '../../formats/link/bytes.ts';
 import { TEXTBOOK_LIMITS } from '../../tools/model.ts';
 
-/** This is the preset dictionary of deflate. Changing any character breaks existing links. */
+/** The preset dictionary for deflate. Changing any character breaks existing links. */
 const DICTIONARY = 'untimed\ninitially x = 0\nP1: W(x)1 W(x)a---\nP2:        R(x)NIL R(y)0\nP3: ';
 const PREFIX = '1.';
-/** UTF-8 takes at most three bytes for a character of a JavaScript string. */
+/**
+ * The maximum decompressed size in bytes. UTF-8 needs at most three bytes per character of a
+ * JavaScript string.
+ */
 const MAX_BYTES = 3 * TEXTBOOK_LIMITS.characters;
 const MAX_TITLE_LENGTH = 60;
 
-/** Null if the text is too long to be a history. */
+/**
+ * Compresses a history's text for use in a URL. Returns null if the text exceeds the length limit.
+ */
 export const encodeHistory = (text: string): string | null =>
   text.length > TEXTBOOK_LIMITS.characters
     ? null
     : PREFIX + toBase64Url(compress(text, DICTIONARY));
 
-/** Null if the value is damaged. */
+/** Decodes the result of `encodeHistory`. Returns null if the value is damaged. */
 export function decodeHistory(value: string): string | null {
   const isOurs = value.startsWith(PREFIX) && value.length <= 2 * MAX_BYTES;
   const bytes = isOurs ? fromBase64Url(value.slice(PREFIX.length)) : null;
@@ -25,7 +33,10 @@ export function decodeHistory(value: string): string | null {
   return inflated && typeof inflated === 'object' ? inflated.text : null;
 }
 
-/** A comment on the first line is the history's title. Without one, this is empty. */
+/**
+ * Returns the history's title, which is the comment on its first line, or an empty string if there
+ * is no such comment.
+ */
 export const titleIn = (text: string): string =>
   /^\s*(?:#+|\/\/) *(.*)/.exec(text)?.[1]!.trim() ?? '';
 

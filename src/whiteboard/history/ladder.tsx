@@ -1,4 +1,7 @@
-/** The consistency models with their verdicts. The selected one shows its orders, or the operations that forbid one. */
+/**
+ * Lists the consistency models (the "ladder") with a verdict for each. The selected model expands
+ * to show a valid order of the operations, or the operations that make such an order impossible.
+ */
 import { Fragment } from 'react';
 import { LADDER_MODELS } from '../../tools/model.ts';
 import type { Ladder, LadderModel, Rung } from '../../tools/model.ts';
@@ -12,7 +15,7 @@ const NAMES = { ...SHORT_TERMS, pram: 'PRAM (FIFO)' } as const;
 
 interface Names {
   readonly text: HistoryMessages;
-  /** The names of the processes, by their session. */
+  /** The display names of the processes, indexed by session number. */
   readonly processes: readonly string[];
   readonly operations: readonly { readonly session: number; readonly label: string }[];
 }

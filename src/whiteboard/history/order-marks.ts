@@ -23,7 +23,8 @@ export function orderMarks(
     const latest = Math.min(
       ...ordered.slice(position).map((other) => (other.isOpen ? lastColumn : other.end)),
     );
-    // Both bounds and this share grow along the order, so no mark lies to the left of the one before it.
+    // `earliest`, `latest` and `share` never decrease along the order, so each mark is at or to the
+    // right of the previous mark.
     const share = (position + 1) / (order.length + 1);
     const column = isLinearization ? earliest + share * (latest - earliest) : (start + end) / 2;
     return { index: order[position]!, lane: processes.indexOf(process), column };

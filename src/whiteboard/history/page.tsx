@@ -1,4 +1,7 @@
-/** The page of a typed history: its text, its bars, and the models that it satisfies. */
+/**
+ * The page on which the user types a history in textbook notation. It shows the text, the
+ * operations as bars, and the consistency models that the history satisfies.
+ */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import {
@@ -60,7 +63,7 @@ function Assumptions({ typed, history, text }: PartProps) {
   );
 }
 
-function Judged({ typed, history, text }: PartProps) {
+function HistoryAnalysis({ typed, history, text }: PartProps) {
   const isOutdated = useStore(typed.store, ({ problem }) => problem !== null);
   const [chosen, setChosen] = useState<LadderModel | null>();
   const ladder = useMemo(() => ladderOfTextbook(history), [history]);
@@ -125,7 +128,7 @@ export function HistoryPage() {
         {title || panelTitle(HISTORY_PAGE, language)}
       </h2>
       {text && <TextField typed={typed} text={text} />}
-      {text && history && <Judged typed={typed} history={history} text={text} />}
+      {text && history && <HistoryAnalysis typed={typed} history={history} text={text} />}
     </main>
   );
 }

@@ -1,5 +1,6 @@
 /**
- * The parts of this folder that `feature.ts` loads. Each `import()` there enlarges the first load, so they share one.
+ * Collects everything that `feature.ts` loads lazily from this folder. Each `import()` in that file
+ * adds to the initial download, so these exports share a single import.
  */
 import { BoardLadderSheet } from './board-ladder.tsx';
 import { HistoryPage } from './page.tsx';

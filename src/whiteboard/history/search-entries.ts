@@ -6,7 +6,10 @@ import { loadHistoryMessages } from './text/load.ts';
 
 const HISTORY_PAGE = 'typed-history';
 
-/** The search page loads this file, so it reaches the whiteboard's code only once a result is opened. */
+/**
+ * Returns the whiteboard's entries for the app's search. The search page loads this file, so the
+ * whiteboard's code is imported lazily, when a result is opened.
+ */
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
   const { search } = await loadHistoryMessages(language);
   return [

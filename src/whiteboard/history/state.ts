@@ -1,7 +1,10 @@
 /**
- * The typed history on show. Its text is the only source: the bars and the ladder are read from it, and a drag rewrites
- * it. The page's address holds the text, so a reload and the browser's Back return to it. A history becomes an item of
- * My work when the user first changes it.
+ * The state of the page on which the user types a history.
+ *
+ * The text is the single source of truth: the bars and the consistency verdicts are derived from
+ * it, and dragging a bar rewrites it. The text is also stored in the page's URL, so that a reload
+ * or the browser's Back button restores it. When the user first changes a history, it is saved as
+ * an item in "My work".
  */
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
@@ -17,15 +20,23 @@ import { decodeHistory, encodeHistory, historyInFile, workContentOf } from './fo
 export const HISTORY_PAGE = 'typed-history';
 
 const EXAMPLE = ['P1: W(x)a', 'P2:         R(x)a', 'P3:       R(x)NIL   R(x)a'].join('\n');
-/** Browsers limit how often the address may change. */
+/**
+ * The debounce delay for writing the text to the URL. Browsers limit how often the URL may change.
+ */
 const ADDRESS_DELAY_MS = 300;
 
 interface HistoryState {
   readonly text: string;
   readonly problem: TextbookProblem | null;
-  /** While the text has a problem, this is the last history that could be read. */
+  /**
+   * The parsed history. While the text has an error, this is the last history that parsed
+   * successfully.
+   */
   readonly history: TextbookHistory | null;
-  /** The texts that moves of the bars have replaced since the user last typed. */
+  /**
+   * The earlier texts that Undo can restore. Moving a bar adds an entry, and typing clears the
+   * stack.
+   */
   readonly undoStack: readonly string[];
   readonly isLinkDamaged: boolean;
 }
@@ -51,13 +62,17 @@ export class TypedHistory {
     this.app = app;
   }
 
-  /** Call this when the page opens. It shows the history that the URL holds, or the example if the URL holds none. */
+  /**
+   * Shows the history that is stored in the URL, or the example if there is none. Call this when
+   * the page opens. Returns a cleanup function.
+   */
   readonly attach = (): (() => void) => {
     const place = placeOn(HISTORY_PAGE);
     const linked = decodeHistory(place);
     if (place === '' || linked !== this.store.getState().text) this.show(linked ?? EXAMPLE);
     this.store.setState({ isLinkDamaged: place !== '' && linked === null });
-    // The focus moves before any navigation. Updating the URL at that moment lets Back return to the latest text.
+    // Update the URL whenever the focus moves, which happens before any navigation. Back then
+    // returns to the latest text.
     addEventListener('focusout', this.flushAddress);
     return () => {
       removeEventListener('focusout', this.flushAddress);
@@ -65,7 +80,10 @@ export class TypedHistory {
     };
   };
 
-  /** If My work already holds this text, later edits update that item rather than create another. */
+  /**
+   * Shows a history's text. If "My work" already has an item with this text, later edits update
+   * that item instead of creating a new item.
+   */
   show(text: string, item?: WorkItem): void {
     const { work } = this.app;
     const { text: file } = workContentOf(text);
@@ -76,7 +94,10 @@ export class TypedHistory {
 
   readonly type = (text: string): void => this.change(text, []);
 
-  /** `isNewMove` is false for the later steps of one drag, which Undo takes back together. */
+  /**
+   * Replaces the text after a bar has been moved. `isNewMove` is false for the later updates of one
+   * drag, so that Undo reverts the whole drag at once.
+   */
   readonly rewrite = (text: string, isNewMove: boolean): void => {
     const { text: before, undoStack } = this.store.getState();
     this.change(text, isNewMove ? [...undoStack, before] : undoStack);
@@ -109,7 +130,9 @@ export class TypedHistory {
 
 export const typedHistoryOf = perApp((app) => new TypedHistory(app));
 
-/** Opens the page on a text in the notation of textbooks, or on the example. */
+/**
+ * Opens the history page with a text in textbook notation, or with the example if no text is given.
+ */
 export function openHistory(app: App, text = EXAMPLE, item?: WorkItem): void {
   typedHistoryOf(app).show(text, item);
   openPageAt(app, HISTORY_PAGE, encodeHistory(text) ?? '');

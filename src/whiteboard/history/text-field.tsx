@@ -1,4 +1,7 @@
-/** The field in which a history is typed, with its problem and a summary of the notation. */
+/**
+ * The text area in which the user types a history, with its parse error and a summary of the
+ * notation.
+ */
 import { useStore } from 'zustand';
 import { withExample } from '../../tools/model.ts';
 import type { TextbookProblem } from '../../tools/model.ts';

@@ -1,4 +1,7 @@
-/** Turns drags and arrow keys on the bars into rewritten text. */
+/**
+ * Lets the user move and resize a history's bars by dragging or with the arrow keys. Each move
+ * rewrites the history's text.
+ */
 import { useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { textAfterMove } from '../../tools/model.ts';
@@ -7,7 +10,10 @@ import type { TypedHistory } from './state.ts';
 
 type Bar = Pick<Move, 'process' | 'position'>;
 
-/** A drag is always applied to the history with which it began, so pushed neighbours return when the pointer does. */
+/**
+ * A drag in progress. Each update is applied to the history as it was when the drag began, so bars
+ * that were pushed aside move back when the pointer moves back.
+ */
 interface Drag {
   readonly history: TextbookHistory;
   readonly startX: number;
@@ -22,7 +28,10 @@ const KEY_COLUMNS: Readonly<Record<string, number>> = {
   ArrowUp: 1,
 };
 
-/** `fittingColumnPx` is the width of a column at rest. The returned one stays the same throughout a drag. */
+/**
+ * Returns the event handlers for the bars, and the column width to draw with. That width is
+ * normally `fittingColumnPx`, but it is frozen during a drag.
+ */
 export function useBarMoves(
   typed: TypedHistory,
   history: TextbookHistory,

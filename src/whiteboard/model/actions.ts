@@ -1,4 +1,14 @@
-/** What the user can do on a whiteboard, and the interventions that do it. */
+/**
+ * Defines the actions that a user can take on a whiteboard, and performs them on the simulation.
+ *
+ * On a whiteboard, the simulator holds back every message between hosts and fires no timers. Each
+ * action is translated into ordinary interventions, such as releasing one message, so a board is
+ * replayed and checked like any other run.
+ *
+ * Each action is one step, which occupies its own slot of `STEP` simulated microseconds. A slot is
+ * divided into substeps: the action happens in the first, and the replies to a delivered message
+ * arrive in the following substeps.
+ */
 import type { Flight } from '../../engine/kernel/ports.ts';
 import type { Micros } from '../../engine/model.ts';
 import type { ClientRequest, Intervention, MessageName } from '../../engine/scenario/types.ts';
@@ -30,7 +40,10 @@ import { runningTimers } from './timers.ts';
 import type { TimerName } from './timers.ts';
 
 export type BoardAction =
-  /** `replica` is absent where clients ask all replicas themselves. */
+  /**
+   * A client sends a request. `replica` is absent in modes where the client contacts all replicas
+   * itself.
+   */
   | {
       readonly kind: 'request';
       readonly client: string;
@@ -38,15 +51,21 @@ export type BoardAction =
       readonly replica?: string;
     }
   | { readonly kind: 'resend'; readonly client: string; readonly replica?: string }
-  /** `lose-answer` loses the answer to the client's open request, or else to its next one. */
+  /**
+   * `give-up` abandons the client's open request. `lose-answer` drops the reply to its open
+   * request, or to its next request if none is open.
+   */
   | { readonly kind: 'give-up' | 'lose-answer'; readonly client: string }
   | { readonly kind: 'deliver'; readonly message: MessageName; readonly holdsReply?: boolean }
   | { readonly kind: 'drop'; readonly message: MessageName }
-  /** Cuts the lanes of `side` off from all others. If it `sparesClients`, every client still reaches every replica. */
+  /**
+   * Partitions the clients and replicas in `side` from all others. If `sparesClients` is set, only
+   * the replicas are partitioned, and every client can still reach every replica.
+   */
   | { readonly kind: 'cut'; readonly side: readonly string[]; readonly sparesClients?: true }
   | { readonly kind: 'heal' }
   | { readonly kind: 'crash' | 'restart' | 'promote'; readonly host: string }
-  /** Sets the host's clock this far ahead of true time. */
+  /** Sets the host's clock `offset` microseconds ahead of true time. */
   | { readonly kind: 'clock'; readonly host: string; readonly offset: Micros }
   | ({ readonly kind: 'timeout'; readonly host: string } & TimerName);
 
@@ -54,13 +73,21 @@ export type ActionOf<Kind extends BoardAction['kind']> = BoardAction & { readonl
 
 export interface BoardStep {
   readonly action: BoardAction;
-  /** The simulated times at which it begins, and by which all that it causes has happened. */
+  /** The simulated time at which the step begins. */
   readonly at: Micros;
+  /** The simulated time at which the step ends. All of the step's effects have happened by then. */
   readonly until: Micros;
 }
 
+/**
+ * The maximum number of replies that can be delivered within one step, at one reply per substep.
+ */
 export const MOST_REPLIES = STEP / SUBSTEP - 1;
 
+/**
+ * A board's settings together with its simulation, which is all that is needed to perform an
+ * action.
+ */
 export interface Stage {
   readonly settings: BoardSettings;
   readonly simulation: Simulation;
@@ -68,8 +95,11 @@ export interface Stage {
 
 type Untimed<One = Intervention> = One extends Intervention ? Omit<One, 'at'> : never;
 
-/** The interventions that point the client at `replica`. Null if it cannot ask that one. */
-function turnTo(
+/**
+ * Returns the interventions that connect the client to `replica`, or null if that replica is down
+ * or unreachable.
+ */
+function connectClient(
   { settings, simulation }: Stage,
   client: string,
   replica?: string,
@@ -101,11 +131,11 @@ function clientInterventions(
   switch (action.kind) {
     case 'request': {
       const { request, replica } = action;
-      const moves = !isOpen && isValid(request) ? turnTo(stage, client, replica) : null;
+      const moves = !isOpen && isValid(request) ? connectClient(stage, client, replica) : null;
       return moves && [...moves, { kind: 'invoke', client, request }];
     }
     case 'resend': {
-      const moves = isOpen ? turnTo(stage, client, action.replica) : null;
+      const moves = isOpen ? connectClient(stage, client, action.replica) : null;
       return moves && [...moves, { kind: 'resend', client }];
     }
     case 'give-up':
@@ -120,7 +150,10 @@ function clientInterventions(
   }
 }
 
-/** True if the answer to the request's latest attempt is lost already, or will be. */
+/**
+ * Returns whether the reply to the request's latest attempt has already been dropped, or is set to
+ * be dropped.
+ */
 function losesAnswer({ run }: Simulation, client: string, operation: number): boolean {
   const latest = run.interventions.findLast((intervention) =>
     intervention.kind === 'message'
@@ -177,7 +210,9 @@ const timerFor = (simulation: Simulation, { host, timer, serves, peer }: ActionO
       name.serves?.operation === serves?.operation,
   );
 
-/** The interventions with which the action's step begins. Null if the action is not possible now. */
+/**
+ * Returns the interventions that carry out the action, or null if the action is not possible now.
+ */
 export function interventionsFor(stage: Stage, action: BoardAction): Untimed[] | null {
   const { simulation } = stage;
   if ('client' in action) return clientInterventions(stage, action);
@@ -209,15 +244,21 @@ export function interventionsFor(stage: Stage, action: BoardAction): Untimed[] |
   }
 }
 
-/** The lanes on each side of the cut, beginning with the first lane's. Clients that the cut spares are on neither. */
+/**
+ * Returns the clients and replicas on each side of the current partition. The side of the first
+ * lane comes first. If the partition affects only replicas, the clients are on neither side.
+ */
 export function sidesOfCut({ settings, simulation }: Stage): [string[], string[]] {
   const lanes = blockedPairs(simulation).length > 0 ? replicaIdsOf(settings) : boardLanes(settings);
   const others = lanes.filter((lane) => areCutApart(simulation, lanes[0]!, lane));
   return [lanes.filter((lane) => !others.includes(lane)), others];
 }
 
-/** The action as a board records it, so that one step has one spelling. Call after it has been performed. */
-function recorded(stage: Stage, action: BoardAction, holdsReply: boolean): BoardAction {
+/**
+ * Returns the action in canonical form, so that equivalent actions are recorded identically. Call
+ * this after the action has been performed.
+ */
+function canonicalAction(stage: Stage, action: BoardAction, holdsReply: boolean): BoardAction {
   if (action.kind === 'cut') return { ...action, side: sidesOfCut(stage)[0] };
   if (action.kind === 'deliver')
     return { kind: 'deliver', message: action.message, ...(holdsReply && { holdsReply }) };
@@ -232,7 +273,10 @@ function play(simulation: Simulation, at: Micros, interventions: readonly Untime
   simulation.runUntil(at + SUBSTEP - 1);
 }
 
-/** Plays the action without its replies, and returns its time. Null, and no change, if it is not possible. */
+/**
+ * Performs the action without delivering any replies, and returns the time at which its step
+ * begins. If the action is not possible, it returns null and changes nothing.
+ */
 export function beginStep(stage: Stage, action: BoardAction): Micros | null {
   const { simulation } = stage;
   const interventions = interventionsFor(stage, action);
@@ -262,5 +306,5 @@ export function perform(stage: Stage, action: BoardAction): BoardStep | null {
   if (!holdsReply) for (const reply of replies) releaseReply(simulation, reply);
   const until = at + STEP - 1;
   simulation.runUntil(until);
-  return { action: recorded(stage, action, holdsReply), at, until };
+  return { action: canonicalAction(stage, action, holdsReply), at, until };
 }

@@ -1,4 +1,10 @@
-/** A whiteboard: an immutable value that holds a run, its steps, and its simulation after the last of them. */
+/**
+ * Defines `Board`, the immutable state of a whiteboard: a run, the steps that the user has taken,
+ * and the simulation after the last step.
+ *
+ * Adding a step clones the simulation and returns a new board that points to the previous board, so
+ * going back needs no replay. Never advance a board's simulation directly; clone it first.
+ */
 import { createSimulation } from '../../engine/run/create.ts';
 import type { Run } from '../../engine/scenario/types.ts';
 import type { SimulationOptions } from '../../engine/simulation/options.ts';
@@ -38,7 +44,10 @@ export function emptyBoard(given: Partial<BoardSettings> = {}): Board {
   return boardOn(emptyRun(settings), settings);
 }
 
-/** The board that a first visitor sees: under AP, Asha's write has reached only Worli. */
+/**
+ * Returns the board that a first-time user sees. It is in AP mode, and the client Asha's write has
+ * reached only the replica Worli.
+ */
 export function openingBoard(): Board {
   const request = { kind: 'change', key: 'x', change: { kind: 'set', amount: 1 } } as const;
   return withStep(emptyBoard(), { kind: 'request', client: 'asha', replica: 'worli', request })!;
@@ -46,7 +55,10 @@ export function openingBoard(): Board {
 
 export const isFull = ({ steps }: Board): boolean => steps.length >= BOARD_LIMITS.steps;
 
-/** Null if the action is not possible, or the board is full. */
+/**
+ * Returns a new board with the action added as a step, or null if the action is not possible or the
+ * board has reached its step limit.
+ */
 export function withStep(before: Board, action: BoardAction): Board | null {
   if (isFull(before)) return null;
   const stage = { settings: before.settings, simulation: before.simulation.clone() };
@@ -63,7 +75,10 @@ function resultOf(before: Board, board: Board | null): BoardResult {
 export const applyAction = (board: Board, action: BoardAction): BoardResult =>
   resultOf(board, withStep(board, action));
 
-/** Delivers the oldest message that can arrive, with its reply, as a step, until none can, a limit is reached, or `isDone`. */
+/**
+ * Repeatedly delivers the oldest deliverable message and its reply, as one step each. It stops when
+ * no message can be delivered, a limit is reached, or `isDone` returns true.
+ */
 export function withDeliveries(start: Board, isDone?: (board: Board) => boolean): Board {
   const releases = ({ run }: Board) => run.interventions.length - start.run.interventions.length;
   let board = start;
@@ -85,7 +100,7 @@ export const deliverAll = (board: Board): BoardResult => resultOf(board, withDel
 
 export const actionsOn = ({ steps }: Board): BoardAction[] => steps.map(({ action }) => action);
 
-/** The board as it was after its first `count` steps. */
+/** Returns the board as it was after its first `count` steps. */
 export function boardAt(board: Board, count: number): Board {
   let earlier = board;
   while (earlier.before && earlier.steps.length > count) earlier = earlier.before;

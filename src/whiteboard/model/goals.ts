@@ -1,4 +1,7 @@
-/** What a search looks for, and what solves a puzzle. */
+/**
+ * The goals of the whiteboard's search and puzzles. A goal is a kind of consistency anomaly that a
+ * run must show.
+ */
 import { judgeOf } from '../../engine/analysis/judge-of.ts';
 import type { Guarantee } from '../../engine/checker/verdict.ts';
 import type { LostWrite, Measures } from '../../engine/measure/measures.ts';
@@ -16,7 +19,10 @@ const breaks =
       (_client, at) => simulation.session(at)[guarantee].violations > 0,
     );
 
-/** Leaves out a write that a concurrent one has overwritten, since a single order explains that. */
+/**
+ * Returns the lost writes that are real anomalies. A write that a concurrent write has overwritten
+ * is excluded, because a valid order of the operations explains its loss.
+ */
 export function wronglyLost(
   { lostWrites }: Measures,
   simulation: Simulation,
@@ -29,7 +35,7 @@ export function wronglyLost(
 }
 
 const GOALS = {
-  /** Whatever the board's verdict on consistency reports. */
+  /** Any violation or lost write, as in the whiteboard's consistency verdict. */
   anomaly: (measures, simulation) =>
     measures.violations.length > 0 || wronglyLost(measures, simulation).length > 0,
   violation: ({ violations }) => violations.length > 0,
@@ -38,7 +44,7 @@ const GOALS = {
       ({ kind, blame }) =>
         (kind === 'stale' || kind === 'backwards') && simulation.operation(blame)!.op.f === 'read',
     ),
-  /** Two updates of one version, such as two payments from one balance. */
+  /** Two updates that are based on the same version, such as two payments from the same balance. */
   'lost-update': ({ violations }) => violations.some(({ kind }) => kind === 'fork'),
   'lost-write': (measures, simulation) => wronglyLost(measures, simulation).length > 0,
   'read-your-writes': breaks('read-your-writes'),
@@ -50,14 +56,20 @@ const GOALS = {
 export type BoardGoal = keyof typeof GOALS;
 export const BOARD_GOALS = Object.keys(GOALS) as readonly BoardGoal[];
 
-/** The other goals also depend on what the replicas hold. */
+/**
+ * Returns whether the goal can be judged from the clients' history alone. The other goals also
+ * depend on the replicas' state.
+ */
 export const followsFromHistory = (goal: BoardGoal): boolean =>
   goal === 'violation' || goal === 'stale-read' || goal === 'lost-update';
 
 export const meetsGoal = ({ simulation }: Stage, goal: BoardGoal): boolean =>
   GOALS[goal](simulation.measures(), simulation);
 
-/** The board after the first of its steps that meets the goal. Null if none does. */
+/**
+ * Returns the board as it was after the first step at which the goal is met, or null if the goal is
+ * never met.
+ */
 export function firstToMeet(board: Board, goal: BoardGoal): Board | null {
   const index = board.steps.findIndex((_, at) => meetsGoal(boardAt(board, at + 1), goal));
   return index < 0 ? null : boardAt(board, index + 1);

@@ -1,19 +1,27 @@
 /**
- * A board's title, the names of its lanes and keys, and the words for its values. They are stored in the run's scenario,
- * so links, files and My work carry them. The simulation works with ids and numbers, and never reads them.
+ * A whiteboard's custom labels: its title, display names for its clients, replicas and keys, and
+ * words to show in place of numeric values. The labels are stored in the run's scenario, so they
+ * are included in links, files and saved work. The simulation works with ids and numbers, and never
+ * reads the labels.
  */
 import type { BoardLabels, ClientRequest, Run } from '../../engine/scenario/types.ts';
 import { BOARD_KEYS } from './settings.ts';
 
 export type { BoardLabels };
 
-/** The most characters in each kind of label. A scenario allows 60 in any, but longer ones crowd the diagram. */
+/**
+ * The maximum length of each kind of label, in characters. The scenario format allows 60 for any
+ * label, but longer names and values would crowd the diagram.
+ */
 export const LABEL_LENGTHS = { title: 60, name: 16, value: 12 } as const;
 
 export const labelsOfRun = ({ scenario }: Run): BoardLabels =>
   (typeof scenario === 'object' && scenario.labels) || {};
 
-/** A scenario accepts only a single line without control characters. */
+/**
+ * Collapses whitespace and control characters into single spaces, because a scenario accepts only
+ * single-line labels.
+ */
 const singleLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
 
 function withoutBlanks(labels: Readonly<Record<string, string>> = {}): Record<string, string> {
@@ -23,7 +31,7 @@ function withoutBlanks(labels: Readonly<Record<string, string>> = {}): Record<st
 
 const hasEntries = (table: object): boolean => Object.keys(table).length > 0;
 
-/** Puts each label on one line, and leaves out the blank ones. */
+/** Normalizes each label to a single line, and removes blank labels. */
 export function tidyLabels(labels: BoardLabels): BoardLabels {
   const title = singleLine(labels.title ?? '');
   const names = withoutBlanks(labels.names);
@@ -39,7 +47,10 @@ export function tidyLabels(labels: BoardLabels): BoardLabels {
   };
 }
 
-/** Replaces the run's labels. Without any, the run is exactly the one that earlier releases wrote. */
+/**
+ * Returns the run with its labels replaced. If there are no labels, the field is omitted, so that
+ * the run is identical to what earlier releases wrote.
+ */
 export function withLabels(run: Run, labels: BoardLabels): Run {
   if (typeof run.scenario === 'string') return run;
   const { labels: _, ...scenario } = run.scenario;
@@ -48,8 +59,9 @@ export function withLabels(run: Run, labels: BoardLabels): Run {
 }
 
 /**
- * A value's word may itself be a number. A later write must not use that number, or two values would look the same. This
- * returns a write of each such number, for the first value and those that `requests` write.
+ * Returns a placeholder write for each value label that is itself a number. It covers the labels of
+ * the initial values and of the values that `requests` write. Callers reserve these numbers,
+ * because a later write of such a number would look the same as the labelled value.
  */
 export function writesOfWords(
   { values }: BoardLabels,
@@ -68,8 +80,14 @@ export function writesOfWords(
   });
 }
 
-/** The commands of typed Raft entries are labels under this key, since the board shows them and does not run them. */
+/**
+ * The key in `labels.values` under which the commands of user-typed Raft log entries are stored.
+ * The commands are labels because the board only displays them and never executes them.
+ */
 export const COMMANDS = 'log';
 
-/** By Log Matching, an index and a term identify an entry. */
+/**
+ * Returns the id of a Raft log entry. By Raft's Log Matching property, an index and a term identify
+ * an entry.
+ */
 export const entryId = (index: number, term: number): string => `${index}:${term}`;

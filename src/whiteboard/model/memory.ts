@@ -1,10 +1,16 @@
 /**
- * What a board remembers besides its steps, so that a change of settings loses nothing.
+ * Extra state that a whiteboard keeps alongside its steps, so that searching or changing its
+ * settings loses none of the user's work. Two things are remembered.
  *
- * A replay under other settings may skip requests, and a story that the search has found leaves out those that it does
- * not need. The next search must still try all of them, or it could clear a broken setting. A change of mode replaces
- * the order of the messages, which the user may have made by hand, so the mode that is left keeps its order. Both are
- * forgotten when the user changes the requests.
+ * The first is the user's requests. A replay under other settings may skip some requests, and a run
+ * found by the search omits those that it does not need. The next search must still try all of
+ * them, or it could wrongly report that a broken configuration is safe.
+ *
+ * The second is the message order of each mode. Changing the mode replaces the order of deliveries,
+ * which the user may have arranged by hand. The old order is saved, and restored when the user
+ * returns to that mode.
+ *
+ * Both are forgotten when the user changes the requests.
  */
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import type { Run } from '../../engine/scenario/types.ts';
@@ -16,15 +22,18 @@ import type { ReplayedBoard } from './replay.ts';
 import { CLIENTS, boardSettingsInUse } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 
-/** A board as it was when its mode was left. */
+/** A snapshot of the board at the time when the user switched away from a mode. */
 interface ModeOrder extends Pick<BoardSettings, 'mode' | 'source'> {
   readonly run: Run;
-  /** The faults that the user has added since, under other modes. */
+  /** The faults that the user has added in other modes since the snapshot was taken. */
   readonly faults: readonly BoardAction[];
 }
 
 export interface BoardMemory {
-  /** The requests before the latest search or change of settings. The board may lack some of them. */
+  /**
+   * The requests as they were before the latest search or change of settings. Some of them may no
+   * longer be on the board.
+   */
   readonly requests: readonly ActionOf<'request'>[];
   readonly orders: readonly ModeOrder[];
 }
@@ -34,7 +43,10 @@ export const NO_MEMORY: BoardMemory = { requests: [], orders: [] };
 export const requestsOn = (board: Board): ActionOf<'request'>[] =>
   actionsOn(board).filter((action) => action.kind === 'request');
 
-/** The board's requests, with those that it has lost to a search or a change of settings. They are listed by client. */
+/**
+ * Returns the board's requests, including those that a search or a change of settings has removed.
+ * They are grouped by client.
+ */
 export function rememberedRequests(board: Board, memory: BoardMemory): ActionOf<'request'>[] {
   const onBoard = requestsOn(board);
   return CLIENTS.flatMap((client) => {
@@ -44,11 +56,17 @@ export function rememberedRequests(board: Board, memory: BoardMemory): ActionOf<
   });
 }
 
-/** These happen to the network or a replica, so they mean the same under every mode. */
+/**
+ * Returns whether the action is a fault or repair of the network or a replica. Such actions mean
+ * the same in every mode.
+ */
 const isFault = (action: BoardAction): boolean =>
   !('message' in action || 'client' in action) && action.kind !== 'timeout';
 
-/** The memory after the user has turned `before` into `after` by adding `action`, at the end or at an earlier step. */
+/**
+ * Returns the updated memory after the user has changed the board from `before` to `after` by
+ * adding `action`, either at the end or at an earlier step.
+ */
 export function memoryAfter(
   memory: BoardMemory,
   change: { readonly before: Board; readonly after: Board; readonly action: BoardAction | null },
@@ -56,7 +74,8 @@ export function memoryAfter(
   const { before, after, action } = change;
   if (!isAlike(requestsOn(before), requestsOn(after))) return NO_MEMORY;
   if (!action || !isFault(action)) return memory;
-  // Another mode's order has no place that corresponds to an earlier step of this one, so it gets the fault at its end.
+  // Append the fault to the end of each other mode's saved run. Even if the fault was added at an
+  // earlier step, those runs have no corresponding position.
   return {
     ...memory,
     orders: memory.orders.map((order) => ({ ...order, faults: [...order.faults, action] })),
@@ -66,8 +85,11 @@ export function memoryAfter(
 const inUse = (settings: BoardSettings): Partial<BoardSettings> =>
   Object.fromEntries(boardSettingsInUse(settings).map((name) => [name, settings[name]]));
 
-/** Replays a mode's own order. The settings that it shares with the mode that is left have their current values. */
-function resumed(order: ModeOrder, left: BoardSettings, changes: Partial<BoardSettings>) {
+/**
+ * Replays the run that was saved for a mode. Settings that also apply to the previous mode (`left`)
+ * keep their current values.
+ */
+function resumeMode(order: ModeOrder, left: BoardSettings, changes: Partial<BoardSettings>) {
   const { board } = boardOf(order.run)!;
   const settings = { ...left, ...inUse(board.settings), ...inUse(left), ...changes };
   const start = changeBoardSettings(board, settings);
@@ -79,7 +101,11 @@ function resumed(order: ModeOrder, left: BoardSettings, changes: Partial<BoardSe
   };
 }
 
-/** Like `changeBoardSettings`, but a mode that was shown before gets its own order back, and `isResumed` says so. */
+/**
+ * Changes the board's settings like `changeBoardSettings`, and updates the memory. If the user
+ * returns to a mode that was shown before, its saved message order is restored and `isResumed` is
+ * true.
+ */
 export function changeRemembering(
   old: Board,
   memory: BoardMemory,
@@ -98,6 +124,6 @@ export function changeRemembering(
         { mode: old.settings.mode, source: old.settings.source, run: old.run, faults: [] },
       ]
     : others;
-  const replayed = own ? resumed(own, old.settings, changes) : changeBoardSettings(old, changes);
+  const replayed = own ? resumeMode(own, old.settings, changes) : changeBoardSettings(old, changes);
   return { ...replayed, memory: { requests, orders }, isResumed: own !== undefined };
 }

@@ -1,4 +1,7 @@
-/** The messages that wait on a whiteboard, with what their labels need. */
+/**
+ * Lists and names the messages on a whiteboard that have been sent and are waiting for the user to
+ * deliver or drop them. `Flight` is the simulator's record of a message in transit.
+ */
 import { crossesCut } from '../../engine/kernel/interception.ts';
 import { isRelayed } from '../../engine/kernel/envelopes.ts';
 import type { Flight } from '../../engine/kernel/ports.ts';
@@ -9,7 +12,7 @@ import { typeOfMessage } from '../../engine/simulation/message-type.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { isBlocked } from './situation.ts';
 
-/** What a message is for, in terms that the protocols share. */
+/** The purpose of a message, in terms that are common to all protocols. */
 export type MessagePurpose = (typeof PURPOSES)[keyof typeof PURPOSES] | 'commit' | 'confirm-leader';
 
 const PURPOSES = {
@@ -52,26 +55,41 @@ const PURPOSES = {
 export interface WaitingMessage {
   /** The message's id in the trace. */
   readonly id: number;
-  /** What the actions `deliver` and `drop` call it. */
+  /** The name by which the `deliver` and `drop` actions refer to the message. */
   readonly name: MessageName;
   readonly from: string;
   readonly to: string;
   readonly purpose: MessagePurpose;
-  /** The protocol's own name for it. Under a user's protocol, its field `type`. */
+  /**
+   * The protocol's own name for this type of message. For a user-written protocol, it is the
+   * message's `type` field.
+   */
   readonly kind: string;
-  /** The request that it serves, if any. */
+  /** The id of the client request that the message belongs to, or null if there is none. */
   readonly request: OperationId | null;
-  /** The writes that it carries. */
+  /** The write operations that the message carries. */
   readonly writes: readonly Operation[];
-  /** The values that it carries or reports. Empty where it carries only operations, as a log entry does. */
+  /**
+   * The values that the message carries or reports. The list is empty if the message carries only
+   * operations, as a log entry does.
+   */
   readonly values: readonly { readonly key: Key; readonly data: number | null }[];
-  /** True of a question or a reply for a request that has ended. It carries no write, and may be folded away. */
+  /**
+   * True if the message is a query or a reply for a request that has already ended. Such a message
+   * carries no write, so the UI may hide it in a menu.
+   */
   readonly isLate: boolean;
-  /** Why it cannot be delivered now. It can always be dropped. */
+  /**
+   * The reason why the message cannot be delivered now, or null if it can. A blocked message can
+   * still be dropped.
+   */
   readonly blockedBy: 'cut' | 'crash' | null;
 }
 
-/** In the order in which they were sent, and those of one moment in the order of their receivers. */
+/**
+ * Returns the undelivered messages in the order in which they were sent. Messages sent at the same
+ * time are ordered by receiver.
+ */
 export const waitingFlights = (simulation: Simulation): readonly Flight[] =>
   simulation
     .flights(0)
@@ -91,7 +109,10 @@ export function blockOf(
 export const deliverable = (simulation: Simulation): readonly Flight[] =>
   waitingFlights(simulation).filter((flight) => !blockOf(simulation, flight));
 
-/** The same name as `nameOfMessage` gives, which is too slow for hundreds of waiting messages. */
+/**
+ * Returns the name of `flight`, numbering it among the similar messages in `flights`. The result
+ * equals that of `nameOfMessage`, which is too slow when hundreds of messages are waiting.
+ */
 export function nameAmong(
   simulation: Simulation,
   flights: readonly Flight[],
@@ -100,13 +121,13 @@ export function nameAmong(
   const { id, from, to, messageClass, serves } = flight;
   const relayed = isRelayed(flight, simulation.replicas);
   const nth = flights.filter(
-    (one) =>
-      one.id < id &&
-      one.to === to &&
-      one.from === from &&
-      one.serves === serves &&
-      one.messageClass === messageClass &&
-      isRelayed(one, simulation.replicas) === relayed,
+    (other) =>
+      other.id < id &&
+      other.to === to &&
+      other.from === from &&
+      other.serves === serves &&
+      other.messageClass === messageClass &&
+      isRelayed(other, simulation.replicas) === relayed,
   ).length;
   const name = kindOfMessage(simulation.scenario, { from, to, messageClass, serves, relayed });
   return nth > 0 ? { ...name, nth } : name;
@@ -126,11 +147,15 @@ export function flightNamed(simulation: Simulation, name: MessageName): Flight |
   return flights.find((flight) => textOf(nameAmong(simulation, flights, flight)) === textOf(name));
 }
 
-/** True if `sent`, which the receiver of `delivered` sent while handling it, is its reply. */
+/**
+ * Returns whether `sent` is the reply to `delivered`. `sent` must be a message that was sent while
+ * `delivered` was being handled.
+ */
 export function isReplyTo(delivered: Flight, sent: Flight): boolean {
   if (sent.from !== delivered.to || sent.to !== delivered.from) return false;
   if (sent.messageClass === 'answer') return true;
-  // A leader that is handed a request also sends the sender its entries or a heartbeat, as it does every follower.
+  // Do not count replication traffic as a reply. A leader that receives a forwarded request sends
+  // entries or a heartbeat to every follower, including the follower that forwarded the request.
   return delivered.messageClass !== 'request' && !['request', 'copy'].includes(sent.messageClass);
 }
 

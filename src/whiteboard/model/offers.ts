@@ -1,4 +1,6 @@
-/** The actions that are possible on a whiteboard now, as plain data. */
+/**
+ * Lists the actions that the user can currently take on a whiteboard (its "offers"), as plain data.
+ */
 import { SECOND } from '../../engine/model.ts';
 import type { Micros } from '../../engine/model.ts';
 import type { ClientRequest } from '../../engine/scenario/types.ts';
@@ -19,22 +21,30 @@ import {
 import type { BoardSettings } from './settings.ts';
 import { runningTimers } from './timers.ts';
 
-/** More than half of the wallet, so that it covers one payment and not two. */
+/**
+ * The amount of a payment. It is more than half of the wallet's balance, so that the balance covers
+ * one payment but not two.
+ */
 const PAYMENT = 400;
-/** A clock is set back, right, or ahead by more than a story's timers add up to. */
+/**
+ * The clock offsets that the user can choose: behind, correct or ahead. A minute is longer than all
+ * the timers of a typical board add up to.
+ */
 const CLOCK_OFFSETS: readonly Micros[] = [-60 * SECOND, 0, 60 * SECOND];
 
 export interface BoardOffers {
-  /** Every action that is possible. Empty once the board is full. */
+  /**
+   * Every action that is possible now. The list is empty once the board has reached its step limit.
+   */
   readonly actions: readonly BoardAction[];
-  /** Every waiting message, oldest first, also those that cannot be delivered now. */
+  /** Every undelivered message, oldest first, including messages that cannot be delivered now. */
   readonly messages: readonly WaitingMessage[];
-  /** The lanes on each side of the cut, if there is one. */
+  /** The clients and replicas on each side of the partition, or null if there is no partition. */
   readonly sides: readonly [readonly string[], readonly string[]] | null;
   readonly isFull: boolean;
 }
 
-function requestsOn({ history }: Simulation, reserved: readonly ClientRequest[]): ClientRequest[] {
+function offeredRequests({ history }: Simulation, reserved: readonly ClientRequest[]): ClientRequest[] {
   const writes = (['x', 'y'] as const).map((key): ClientRequest => {
     const written = [
       ...history.map(({ op }) => (op.key === key && op.f === 'write' && op.data) || 0),
@@ -61,7 +71,7 @@ function clientActions(
   const targets = MODE_TRAITS[settings.mode].clientsCoordinate
     ? [{}]
     : replicaIdsOf(settings).map((replica) => ({ replica }));
-  const requests = requestsOn(simulation, reserved);
+  const requests = offeredRequests(simulation, reserved);
   return clientIdsOf(settings).flatMap((client): BoardAction[] => [
     ...targets.flatMap((target): BoardAction[] => [
       ...requests.map((request) => ({ kind: 'request' as const, client, request, ...target })),
@@ -83,7 +93,10 @@ const hostActions = ({ simulation }: Board): BoardAction[] =>
     ...CLOCK_OFFSETS.map((offset) => ({ kind: 'clock' as const, host, offset })),
   ]);
 
-/** A stroke between each two neighbouring replicas, and then each replica alone. */
+/**
+ * Returns the partitions to offer: a split between each pair of neighbouring replicas, and then the
+ * isolation of each single replica.
+ */
 function cutsOf(settings: BoardSettings): ActionOf<'cut'>[] {
   const lanes = boardLanes(settings);
   const replicas = replicaIdsOf(settings);
@@ -94,7 +107,11 @@ function cutsOf(settings: BoardSettings): ActionOf<'cut'>[] {
   }));
 }
 
-/** A write on offer has a value that neither the board nor `reserved`, such as the requests of later steps, has used. */
+/**
+ * Returns the actions that are possible on the board, and its undelivered messages. Each offered
+ * write has a fresh value, which neither the board nor any request in `reserved` has used.
+ * `reserved` holds, for example, the requests of later steps.
+ */
 export function boardOffers(board: Board, reserved: readonly ClientRequest[] = []): BoardOffers {
   const messages = waitingMessages(board.simulation);
   const isFull = board.steps.length >= BOARD_LIMITS.steps;

@@ -1,4 +1,8 @@
-/** A puzzle: a goal to reach on a board whose settings and requests are fixed. Its moves are those that the search tries. */
+/**
+ * Defines a whiteboard puzzle: an anomaly to produce on a board whose settings and requests are
+ * fixed. The player may make only the moves that the search tries, so no solution can be shorter
+ * than the search's.
+ */
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import type { ActionOf, BoardAction } from './actions.ts';
 import type { Board } from './board.ts';
@@ -9,12 +13,17 @@ import type { BoardSettings } from './settings.ts';
 
 export interface Puzzle {
   readonly settings: Partial<BoardSettings>;
-  /** Each client makes its own in this order. */
+  /** The requests that the player can send. Each client must send its requests in this order. */
   readonly requests: readonly ActionOf<'request'>[];
-  /** One crash, and after it a restart and one promotion. */
+  /**
+   * If set, the player may crash one replica, and afterwards restart it and promote one replica.
+   */
   readonly allows?: { readonly crash: true };
   readonly goal: BoardGoal;
-  /** The steps of the search's shortest solution. Null if the search finds that there is none. */
+  /**
+   * The number of steps in the shortest solution, as found by the search, or null if the puzzle has
+   * no solution.
+   */
   readonly par: number | null;
 }
 
@@ -23,18 +32,22 @@ export function puzzleAllows(
   earlier: readonly BoardAction[],
   action: BoardAction,
 ): boolean {
-  const used = (kind: BoardAction['kind']): boolean => earlier.some((one) => one.kind === kind);
+  const used = (kind: BoardAction['kind']): boolean => earlier.some((other) => other.kind === kind);
   if (action.kind === 'request') {
-    const isOwn = (one: BoardAction) => one.kind === 'request' && one.client === action.client;
+    const isOwn = (other: BoardAction) => other.kind === 'request' && other.client === action.client;
     return isAlike(action, requests.filter(isOwn)[earlier.filter(isOwn).length]);
   }
   if (action.kind === 'crash') return allows !== undefined && !used('crash');
   if (action.kind === 'promote') return used('crash') && !used('promote');
-  // Dropping a message gains nothing over leaving it to wait, and can leave a request without a way on.
+  // Dropping a message is not allowed. It gains nothing over leaving the message undelivered, and
+  // can leave a request unable to finish.
   return action.kind === 'deliver' || action.kind === 'restart';
 }
 
-/** Why the board is no attempt at the puzzle. Null if it is one. */
+/**
+ * Returns which of the puzzle's rules the board breaks: it has different `settings`, or a forbidden
+ * `action`. Returns null if the board is a valid attempt.
+ */
 export function puzzleFoul(puzzle: Puzzle, { settings, steps }: Board) {
   if (!isAlike(settings, completeSettings(puzzle.settings))) return 'settings';
   const actions = steps.map(({ action }) => action);
@@ -42,7 +55,7 @@ export function puzzleFoul(puzzle: Puzzle, { settings, steps }: Board) {
   return isFair ? null : 'action';
 }
 
-/** The number of steps after which the goal was first met, or null. */
+/** Returns the number of steps after which the goal was first met, or null if it was never met. */
 export function solvedAfter({ goal }: Puzzle, board: Board): number | null {
   return firstToMeet(board, goal)?.steps.length ?? null;
 }

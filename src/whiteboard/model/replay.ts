@@ -1,4 +1,11 @@
-/** Plays a whiteboard's steps again: under other settings, or from a saved run. */
+/**
+ * Rebuilds a whiteboard by replaying its steps, either under other settings or from a saved run.
+ *
+ * Under other settings, some actions may have become impossible, and those are skipped. A change of
+ * mode keeps only the requests and faults, because the new protocol sends different messages. A
+ * saved run stores interventions instead of actions, so they are grouped by time slot and converted
+ * back into actions.
+ */
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import { resolveScenario } from '../../engine/run/resolve.ts';
 import type { Intervention, Run } from '../../engine/scenario/types.ts';
@@ -17,11 +24,18 @@ export interface ReplayedBoard {
   readonly board: Board;
   /** The number of actions that were left out. */
   readonly skipped: number;
-  /** How many of those were left out because the board was full. The others were no longer possible. */
+  /**
+   * The number of skipped actions that were left out because the board reached its step limit. The
+   * other skipped actions were no longer possible.
+   */
   readonly overflow: number;
 }
 
-/** Applies those of the actions that are possible, in their order. They were made after `origin`, which `start` continues. */
+/**
+ * Applies the actions to `start` in order, skipping any that are not possible. `origin` is the
+ * board on which the actions were originally made; `start` is that board, or that board with
+ * further steps.
+ */
 export function replayActions(
   start: Board,
   actions: readonly BoardAction[],
@@ -29,7 +43,9 @@ export function replayActions(
 ): ReplayedBoard {
   let board = start;
   let overflow = 0;
-  // A skipped request shifts the numbers of its client's later ones. This lists the new number of each; -1 if skipped.
+  // Messages and timers refer to a request by its number within its client, and skipping or
+  // inserting a request shifts the later numbers. For each client, this maps the old numbers to the
+  // new numbers, with -1 for a skipped request.
   const numbers = new Map<string, number[]>();
   const renumbered = <Named extends { readonly serves?: RequestName }>(named: Named): Named => {
     const { serves } = named;
@@ -56,8 +72,8 @@ export function replayActions(
   return { board, skipped: actions.length - (board.steps.length - start.steps.length), overflow };
 }
 
-/** The replica that first heard of the request which the client made in step `index`. */
-function firstToHear({ steps }: Board, index: number, client: string): string | undefined {
+/** Returns the first replica that received the request that `client` made in step `index`. */
+function firstReplicaToReceive({ steps }: Board, index: number, client: string): string | undefined {
   const operation =
     steps
       .slice(0, index + 1)
@@ -71,7 +87,10 @@ function firstToHear({ steps }: Board, index: number, client: string): string | 
   return undefined;
 }
 
-/** Keeps the requests and the faults, and delivers whatever can arrive after each. */
+/**
+ * Replays a board in another mode. Only the requests and faults are kept, and all deliverable
+ * messages are delivered after each of them.
+ */
 function replayInMode(old: Board, start: Board): ReplayedBoard {
   let board = start;
   let skipped = 0;
@@ -85,12 +104,13 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
       const { client } = action;
       const replica =
         action.replica ??
-        firstToHear(old, index, client) ??
+        firstReplicaToReceive(old, index, client) ??
         replicaIdsOf(settings).find(
           (id) => isUp(simulation, id) && !areCutApart(simulation, client, id),
         );
       adapted = { ...action, ...(replica && { replica }) };
-      // The client's previous request may find no answer in this mode.
+      // If the client's previous request is still unanswered in this mode, give it up before
+      // sending the next request.
       if (action.kind === 'request' && openRequestOf(simulation, client))
         from = withStep(board, { kind: 'give-up', client }) ?? board;
     }
@@ -102,7 +122,7 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
   return { board, skipped, overflow };
 }
 
-/** The same story under other settings. */
+/** Returns the board with its steps replayed under the changed settings. */
 export function changeBoardSettings(old: Board, changes: Partial<BoardSettings>): ReplayedBoard {
   const start = emptyBoard({ ...old.settings, ...changes });
   return start.settings.mode === old.settings.mode
@@ -110,23 +130,26 @@ export function changeBoardSettings(old: Board, changes: Partial<BoardSettings>)
     : replayInMode(old, start);
 }
 
-/** The action that a step's interventions stand for. Null if a board makes no such step. */
+/**
+ * Converts the interventions of one step back into the action that produced them. Returns null if
+ * no action produces such interventions.
+ */
 function actionOf(
   { settings, simulation }: Board,
   step: readonly Intervention[],
 ): BoardAction | null {
   const [first, second] = step;
-  const one = first?.kind === 'move' ? second : first;
+  const main = first?.kind === 'move' ? second : first;
   const target = first?.kind === 'move' && { replica: first.host };
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a board makes no other kind
-  switch (one?.kind) {
+  switch (main?.kind) {
     case 'invoke':
-      return { kind: 'request', client: one.client, request: one.request, ...target };
+      return { kind: 'request', client: main.client, request: main.request, ...target };
     case 'resend':
     case 'give-up':
-      return { kind: one.kind, client: one.client, ...target };
+      return { kind: main.kind, client: main.client, ...target };
     case 'message': {
-      const { message, action } = one;
+      const { message, action } = main;
       if (action === 'release') return { kind: 'deliver', message, holdsReply: !second };
       if (action !== 'drop') return null;
       if (message.between) return { kind: 'drop', message };
@@ -136,12 +159,12 @@ function actionOf(
       const lanes = boardLanes(settings);
       return {
         kind: 'cut',
-        side: lanes.filter((lane) => one.fibres.includes(`${lanes[0]}-${lane}`)),
+        side: lanes.filter((lane) => main.fibres.includes(`${lanes[0]}-${lane}`)),
       };
     }
     case 'block': {
       const [firstReplica] = replicaIdsOf(settings);
-      const side = one.pairs.flatMap(([from, to]) => (from === firstReplica ? to : []));
+      const side = main.pairs.flatMap(([from, to]) => (from === firstReplica ? to : []));
       return { kind: 'cut', side, sparesClients: true };
     }
     case 'unblock':
@@ -149,19 +172,22 @@ function actionOf(
       return { kind: 'heal' };
     case 'crash':
     case 'restart':
-      return { kind: one.kind, host: one.host };
+      return { kind: main.kind, host: main.host };
     case 'takeover':
-      return { kind: 'promote', host: one.host };
+      return { kind: 'promote', host: main.host };
     case 'skew':
-      return { kind: 'clock', host: one.host, offset: one.offset };
+      return { kind: 'clock', host: main.host, offset: main.offset };
     case 'timeout':
-      return { kind: 'timeout', host: one.host, ...timerNameOf(simulation, one.timer) };
+      return { kind: 'timeout', host: main.host, ...timerNameOf(simulation, main.timer) };
     default:
       return null;
   }
 }
 
-/** The settings of the board that a run was saved from. Null if the run is not a board's. */
+/**
+ * Returns the settings of the board that a run was saved from, or null if the run is not a
+ * whiteboard run.
+ */
 function settingsOfRun(run: Run): BoardSettings | null {
   const scenario = isBoardRun(run) ? resolveScenario(run) : null;
   return scenario?.ok ? settingsOf(scenario.value) : null;
@@ -184,8 +210,10 @@ function replayRun(run: Run, settings: BoardSettings): ReplayedBoard {
 }
 
 /**
- * Gives a board from an earlier release the rules that its scenario lacks. If a step depends on the old behaviour, the
- * run is returned as it is, so that the board still opens whole. So is any run that is not a board's.
+ * Upgrades a whiteboard run from an earlier release by adding the protocol settings that current
+ * boards use. If that would make one of its steps impossible, the run is returned unchanged, so
+ * that the board still opens completely. A run that is not a whiteboard run is also returned
+ * unchanged.
  */
 export function withCurrentRules(run: Run): Run {
   const settings = settingsOfRun(run);
@@ -198,7 +226,10 @@ export function withCurrentRules(run: Run): Run {
   return replayRun(current, settings).skipped > replayRun(run, settings).skipped ? run : current;
 }
 
-/** The board that a run was saved from, on the run's own scenario. Null if the run is not a board's. */
+/**
+ * Rebuilds the board that a run was saved from, using the run's own scenario. Returns null if the
+ * run is not a whiteboard run.
+ */
 export function boardOf(run: Run): ReplayedBoard | null {
   const settings = settingsOfRun(run);
   return settings && replayRun(withCurrentRules(run), settings);

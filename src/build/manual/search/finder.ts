@@ -2,7 +2,10 @@ import MiniSearch from 'minisearch';
 import type { Passage } from './passages.ts';
 
 export interface Hit extends Passage {
-  /** Text around the first match: before it, the match, and after it. */
+  /**
+   * An excerpt around the first match, in three parts: the text before, the match, and the text
+   * after.
+   */
   readonly excerpt: readonly [string, string, string];
 }
 
@@ -10,7 +13,9 @@ const WORD = /[\p{L}\p{M}\p{N}]+/gu;
 const BEFORE = 50;
 const AFTER = 110;
 
-/** Passages that have the query's words side by side score this many times higher. */
+/**
+ * The factor by which a passage's score is multiplied if it contains the query as an exact phrase.
+ */
 const PHRASE_BOOST = 5;
 
 function excerptOf(text: string, phrase: RegExp, terms: readonly string[]): Hit['excerpt'] {
@@ -29,7 +34,10 @@ function excerptOf(text: string, phrase: RegExp, terms: readonly string[]): Hit[
   ];
 }
 
-/** Finds the passages that have every word of a query, best first. A word may be unfinished, or have a typo. */
+/**
+ * Indexes the passages and returns a search function. The function finds the passages that contain
+ * every word of a query, best first. A query word may be incomplete or contain a typo.
+ */
 export function createFinder(passages: readonly Passage[]): (query: string) => Hit[] {
   const index = new MiniSearch<Passage & { id: number }>({
     fields: ['title', 'heading', 'text', 'page'],

@@ -1,9 +1,12 @@
-/** Cuts the manual into what a search can lead to: the text under each heading. */
+/**
+ * Splits the manual's pages into passages, the units that a search returns. A passage is the text
+ * under one heading.
+ */
 
 export interface Passage {
   readonly href: string;
   readonly page: string;
-  /** Empty for the start of a page. */
+  /** The passage's heading. It is empty for the first passage of a page. */
   readonly heading: string;
   readonly text: string;
 }
@@ -25,17 +28,20 @@ const plainText = (html: string): string =>
 
 const HEADING = /<h\d id="([^"]*)">([^]*?)<\/h\d>/g;
 
-/** `html` is a whole page of the manual, as `layout.ts` writes it. Throws for any other page. */
+/**
+ * Splits a page into its passages. `html` must be a whole page of the manual, as `layout.ts` writes
+ * it; any other page makes this function throw.
+ */
 export function passagesOf(href: string, html: string): Passage[] {
   const article = /<main>([^]*)<nav class="neighbours"/
     .exec(html)![1]!
     .replace(/<nav class="outline"[^]*?<\/nav>/, '');
   const headings = [...article.matchAll(HEADING)];
   const page = plainText(headings[0]![2]!);
-  return headings.map(({ 0: whole, 1: id, 2: heading, index }, at) => ({
-    href: at === 0 ? href : `${href}#${id}`,
+  return headings.map(({ 0: whole, 1: id, 2: heading, index }, position) => ({
+    href: position === 0 ? href : `${href}#${id}`,
     page,
-    heading: at === 0 ? '' : plainText(heading!),
-    text: plainText(article.slice(index + whole.length, headings[at + 1]?.index)),
+    heading: position === 0 ? '' : plainText(heading!),
+    text: plainText(article.slice(index + whole.length, headings[position + 1]?.index)),
   }));
 }

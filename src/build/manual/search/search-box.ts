@@ -1,6 +1,6 @@
 /**
- * The manual's search box. It runs in the browser, and fetches the pages when the box first gets the focus. An index
- * would add as much again to the offline copy.
+ * The manual's search box. It runs in the browser, and fetches and indexes the pages when the box
+ * is first focused. A prebuilt index would double the manual's size in the offline cache.
  */
 // oxlint-disable-next-line typescript/triple-slash-reference -- The rest of this folder runs in Node.
 /// <reference lib="dom" />
@@ -18,7 +18,10 @@ const list = box.querySelector('ul')!;
 
 interface Finder {
   readonly find: ReturnType<typeof createFinder>;
-  /** The offline copy lacks some pages until they have been read. */
+  /**
+   * The number of pages that could not be fetched. This happens offline, because some pages are
+   * cached only after the user has opened them.
+   */
   readonly missingPageCount: number;
 }
 
@@ -29,7 +32,10 @@ async function fetchPassages(link: Element) {
   return passagesOf(href, await (await fetch(href)).text());
 }
 
-/** Null if no page can be fetched. The next call then tries again. */
+/**
+ * Fetches all pages and builds the search index, once. Resolves to null if no page can be fetched,
+ * in which case the next call tries again.
+ */
 function loadFinder() {
   const links = document.querySelectorAll('.contents a');
   finder ??= Promise.allSettled(Array.from(links, fetchPassages)).then((results) => {
@@ -107,9 +113,11 @@ function onKey(event: KeyboardEvent): void {
 input.addEventListener('input', () => void search());
 input.addEventListener('focus', () => list.childElementCount === 0 && void search());
 box.addEventListener('keydown', onKey);
-// A result on this page loads nothing, so nothing else would close the list.
+// Close the list after a click on a result. A link to the current page causes no page load, so the
+// list would otherwise stay open.
 list.addEventListener('click', () => setTimeout(close));
-// Not `focusout`: Safari does not focus a clicked link, so the list would close under the pointer.
+// Close the list when the focus or a click lands outside the box. `focusout` would not work: Safari
+// does not focus a clicked link, so the list would close before the click completes.
 for (const type of ['focusin', 'pointerdown'])
   document.addEventListener(type, ({ target }) => !box.contains(target as Node) && close());
 document.addEventListener('keydown', (event) => {

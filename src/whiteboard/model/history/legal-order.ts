@@ -1,5 +1,9 @@
 /**
- * Finds an order of the typed operations in which a single register gives the typed answers, and plays it on a board.
+ * Finds a sequential order of a typed history's operations in which each read returns the latest
+ * write, and plays that order on a whiteboard.
+ *
+ * The order is found by a depth-first search that remembers its dead ends. If such an order exists,
+ * a system can reproduce the history without any concurrency, so the full search is not needed.
  */
 import type { BoardAction } from '../actions.ts';
 import { actionsOn, withDeliveries, withStep } from '../board.ts';
@@ -9,8 +13,9 @@ import { mayBegin, requestFor } from './target.ts';
 import type { Target } from './target.ts';
 
 /**
- * Lists, for each place in the order, the client whose next operation comes there. Null if there is no such order. An
- * open write always has a place, since nothing has to wait for it and it can come last.
+ * Returns a valid order as a list of client indexes, each standing for that client's next
+ * operation, or null if there is no valid order. A write that never completed is always included,
+ * since nothing has to wait for it and it can come last.
  */
 export function legalOrder(target: Target): number[] | null {
   const deadEnds = new Set<string>();
@@ -21,7 +26,8 @@ export function legalOrder(target: Target): number[] | null {
     if (target.every(({ length }, client) => ended[client] === length)) return [];
     const state = JSON.stringify([ended, values]);
     if (deadEnds.has(state)) return null;
-    // Trying the operations in their typed order makes the run look like the history.
+    // Try the operations in the order in which they were typed, so that the run resembles the
+    // history.
     const candidates = target
       .flatMap((own, client) =>
         own
@@ -46,7 +52,11 @@ export function legalOrder(target: Target): number[] | null {
   );
 }
 
-/** Under AP the clients spread over the replicas. Where there is a leader, they ask it, which takes the fewest steps. */
+/**
+ * Returns the replica that the client sends its requests to. If the protocol has a leader, all
+ * clients use the leader, which takes the fewest steps. Otherwise the clients are spread over the
+ * replicas.
+ */
 function homeOf({ settings, simulation }: Board, client: number): string | undefined {
   if (MODE_TRAITS[settings.mode].clientsCoordinate) return undefined;
   const replicas = replicaIdsOf(settings);
@@ -54,7 +64,11 @@ function homeOf({ settings, simulation }: Board, client: number): string | undef
   return replicas[hasLeader ? 0 : client % replicas.length];
 }
 
-/** Makes one request at a time, and delivers all messages after each. Null if the board cannot hold the steps. */
+/**
+ * Plays the operations on the board one at a time in the given order, delivering all messages after
+ * each. Returns the board's actions, or null if a request cannot be added, as when the step limit
+ * is reached.
+ */
 export function playOrder(
   start: Board,
   target: Target,

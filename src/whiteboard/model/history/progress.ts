@@ -1,6 +1,9 @@
 /**
- * Keeps of a run's history only how many operations each client has begun and ended. That is enough, because a run with
- * another answer than the target's is rejected at once, and no operation begins before the target lets it.
+ * Tracks a run's progress during the search for a run that reproduces a target history.
+ *
+ * Instead of the run's full history, it stores only how many operations each client has begun and
+ * ended. That is enough, because a run is rejected as soon as a result differs from the target's,
+ * and no operation is started before the target's real-time order allows it.
  */
 import type { ClientEvent, HistoryKeeper, SearchHistory } from '../search/histories.ts';
 import type { Target } from './target.ts';

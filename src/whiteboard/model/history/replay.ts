@@ -1,11 +1,14 @@
-/** Plays a run that is meant to answer like a target, and checks on the board's own history that it does. */
+/**
+ * Replays a run that the search has found, to verify that it reproduces the target (the history
+ * that the user typed) and to remove unnecessary steps.
+ */
 import { perform } from '../actions.ts';
 import type { BoardAction, Stage } from '../actions.ts';
 import type { Board } from '../board.ts';
 import { CLIENTS } from '../settings.ts';
 import type { Target } from './target.ts';
 
-function answersLike({ simulation }: Stage, target: Target): boolean {
+function matchesTarget({ simulation }: Stage, target: Target): boolean {
   const records = target.map((_, client) => simulation.operations.ofClient(client));
   return target.every((own, client) =>
     own.every(({ kind, value, after, isOpen }, at) => {
@@ -20,13 +23,19 @@ function answersLike({ simulation }: Stage, target: Target): boolean {
   );
 }
 
-/** True if every action is possible, and the run gives the target's answers in its order. `start` has no steps. */
+/**
+ * Returns whether every action is possible and the resulting run gives the target's results in the
+ * target's real-time order. `start` must be a board without steps.
+ */
 export function reproduces(start: Board, actions: readonly BoardAction[], target: Target): boolean {
   const stage = { settings: start.settings, simulation: start.simulation.clone() };
-  return actions.every((action) => perform(stage, action)) && answersLike(stage, target);
+  return actions.every((action) => perform(stage, action)) && matchesTarget(stage, target);
 }
 
-/** Drops the reply to each unanswered write, so that it stays unanswered however many replicas receive it. */
+/**
+ * Adds an action that drops the reply to each write that has no reply in the target. The write then
+ * stays unanswered however many replicas receive it.
+ */
 export function withAnswersLost(actions: readonly BoardAction[], target: Target): BoardAction[] {
   return actions.flatMap((action, at): BoardAction[] => {
     if (action.kind !== 'request') return [action];
@@ -39,7 +48,7 @@ export function withAnswersLost(actions: readonly BoardAction[], target: Target)
   });
 }
 
-/** Leaves out each delivery that the answers do not need. */
+/** Removes each message delivery that is not needed to reproduce the target. */
 export function withoutIdleDeliveries(
   start: Board,
   actions: readonly BoardAction[],

@@ -1,10 +1,16 @@
 /**
- * "Which system could answer like this?": looks for a run of one system that gives a target's answers in its order.
+ * Answers the question "Which system could answer like this?" for one system. It looks for a run of
+ * that system that reproduces the target, a history that the user typed: the same results, in the
+ * same real-time order.
  *
- * If a single copy could give the answers, that order is played, and every system says yes. Otherwise Raft says no,
- * because it is linearizable. The others are searched: breadth first for a while, which finds a shortest run, and then
- * best first, which finds a deep one or visits every state. A "yes" is always checked on a replay. A "no" holds for three
- * replicas and any delay or loss of messages, without crashes, timeouts or retries.
+ * If a single register could give those results in some order, the operations are played in that
+ * order, and the answer is yes for every system. Otherwise the answer for Raft is no, because Raft
+ * is linearizable. For the other systems, the state space is searched. A short breadth-first search
+ * comes first, because it finds a shortest run. A best-first search follows, and either finds a
+ * longer run or visits every state.
+ *
+ * Every "yes" is verified by replaying the run. A "no" holds for three replicas with any delay or
+ * loss of messages, but without crashes, timeouts or retries.
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { BoardAction } from '../actions.ts';
@@ -25,11 +31,16 @@ import type { HistorySystem } from './systems.ts';
 import { clientsWithAwaitedWrite, readOfUnwritten, withLastOpen } from './target.ts';
 import type { Target } from './target.ts';
 
-/** These relaxations may be used when the system cannot produce the history without them. */
+/**
+ * Extra freedoms that the search may use if the system cannot reproduce the history without them.
+ */
 export interface Relaxations {
-  /** One clock is a minute slow. */
+  /** Allows one clock to be a minute slow. */
   readonly slowClock?: boolean;
-  /** One write, the last operation of its client, gets no answer although it was typed with one. */
+  /**
+   * Allows one write to get no reply, even though it has a reply in the typed history. The write
+   * must be its client's last operation.
+   */
   readonly openWrite?: boolean;
 }
 
@@ -44,17 +55,26 @@ interface Yes {
   readonly kind: 'yes';
   readonly settings: BoardSettings;
   readonly actions: readonly BoardAction[];
-  /** Whether a client asks several replicas. It is `needed` only if every run without that has been tried. */
+  /**
+   * Whether a client switches between replicas during the run. The value is `needed` if an
+   * exhaustive search found no run without switching, and `used` if that search was not finished.
+   */
   readonly hopping: 'none' | 'needed' | 'used';
-  /** The host whose clock is slow. */
+  /** The host whose clock is slow, or null if all clocks are correct. */
   readonly slowClock: string | null;
-  /** If the run works only when one write gets no answer, this is that write's index in the typed history. */
+  /**
+   * The index in the typed history of the write that had to be left without a reply, or null if
+   * there is none.
+   */
   readonly openWrite: number | null;
 }
 
 type No =
   | { readonly kind: 'no'; readonly basis: 'search' | 'guarantee' }
-  /** `read` is the index of a typed read whose value nobody writes. */
+  /**
+   * The history has a read of a value that is never written. `read` is that read's index in the
+   * history.
+   */
   | { readonly kind: 'no'; readonly basis: 'unwritten'; readonly read: number };
 
 interface Undecided {
@@ -70,17 +90,23 @@ export type SystemAnswer = Counted & (Yes | No | Undecided);
 export type SystemProgress = SystemAnswer | Searching;
 type Searching = Counted & { readonly kind: 'searching' };
 
-/** The most states for one system, over all its searches. */
+/** The maximum number of states to explore for one system, summed over all its searches. */
 const HISTORY_STATES = 1_000_000;
 const BREADTH_FIRST_STATES = 1000;
 const SLOW_CLOCK = -60 * SECOND;
 
-/** One search for a run. It allows nothing beyond the typed history, unless `slowClock` or `openWrite` is set. */
+/**
+ * One search for a run, with a specific choice of relaxations. If `slowClock` and `openWrite` are
+ * null, the run must match the typed history exactly.
+ */
 interface Attempt extends Pick<Yes, 'slowClock' | 'openWrite'> {
   readonly target: Target;
 }
 
-/** Attempts with fewer relaxations come first, so that a run uses one only if it has to. */
+/**
+ * Lists the searches to try. Attempts with fewer relaxations come first, so that a run uses a
+ * relaxation only if it has to.
+ */
 function attemptsFor(
   { target, system, allows = {} }: HistorySearch,
   { settings }: Board,
@@ -92,10 +118,10 @@ function attemptsFor(
   const writers = CLIENTS.filter((_, client) =>
     target[client]?.some(({ kind }) => kind === 'write'),
   );
-  const stampers = MODE_TRAITS[settings.mode].clientsCoordinate ? writers : replicaIdsOf(settings);
-  const clocks = [null, ...(allows.slowClock && usesClocks(system) ? stampers : [])];
-  return [{ target, openWrite: null }, ...opened].flatMap((reading) =>
-    clocks.map((slowClock) => ({ ...reading, slowClock })),
+  const timestampingHosts = MODE_TRAITS[settings.mode].clientsCoordinate ? writers : replicaIdsOf(settings);
+  const clocks = [null, ...(allows.slowClock && usesClocks(system) ? timestampingHosts : [])];
+  return [{ target, openWrite: null }, ...opened].flatMap((variant) =>
+    clocks.map((slowClock) => ({ ...variant, slowClock })),
   );
 }
 
@@ -156,7 +182,8 @@ class SystemSearch {
     if (anywhere.kind === 'unfinished') return { kind: 'undecided', limit: anywhere.limit };
     const actions = actionsAlong(anywhere);
     if (!hasHop(actions)) return this.yes(attempt, actions, 'none');
-    // Clients that switch replicas can read almost any value, so a run in which each keeps to one is more informative.
+    // Search again with each client fixed to one replica. Clients that switch replicas can read
+    // almost any value, so a run without switching is more informative.
     const atHome = yield* this.explore(spaces.sticky, target);
     if (atHome.kind === 'found') return this.yes(attempt, actionsAlong(atHome), 'none');
     return this.yes(attempt, actions, atHome.kind === 'none' ? 'needed' : 'used');
@@ -166,7 +193,7 @@ class SystemSearch {
     const statesLeft = () => (this.search.maxStates ?? HISTORY_STATES) - this.states;
     const question = {
       isGoal: (state: TargetState) => isComplete(state, target),
-      // A run may also set a clock, and lose an answer for each client.
+      // Reserve steps for setting a clock, and for dropping one reply per client.
       maxSteps: BOARD_LIMITS.steps - 1 - target.length,
     };
     const maxStates = Math.min(BREADTH_FIRST_STATES, statesLeft());
@@ -197,7 +224,10 @@ class SystemSearch {
   }
 }
 
-/** Yields its progress about ten times a second, and at last its answer. To stop it, stop iterating. */
+/**
+ * Searches for a run of the system that reproduces the target history. The generator yields its
+ * progress about ten times a second, and then the answer. To cancel the search, stop iterating.
+ */
 export function* searchHistory(search: HistorySearch): Generator<SystemProgress> {
   const running = new SystemSearch(search);
   const answer = yield* running.answer();

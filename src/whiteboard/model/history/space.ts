@@ -1,13 +1,20 @@
 /**
- * The runs of a system that keep to a target. A step is a request that the target allows now, at any replica, or the
- * delivery of a message. Symmetric replicas are all tried: a slow clock or a leader makes them differ.
+ * Defines the state space of a system's runs that stay consistent with a target, the history that
+ * the user typed. A step is either a request that the target allows now, sent to any replica, or
+ * the delivery of a message. Every replica is tried, even if the replicas look symmetric, because a
+ * slow clock or a leader makes them differ.
  *
- * A reply always arrives with its delivery. Holding it back would only make an operation end later, and an operation
- * that ends earlier forbids nothing, since the target says only what must have ended before another begins. A reply that
- * is never to count belongs to a message that is not delivered until its operation has ended.
+ * Two reductions keep the space small without losing any result.
  *
- * The messages of a read that has ended are left out. At most they repair a replica, and the write's own copy, which
- * has either reached that replica or still waits, does the same.
+ * First, a reply is always delivered in the same step as the message that caused it. Delaying the
+ * reply would only make an operation end later. Ending earlier never rules anything out, because
+ * the target only requires certain operations to have ended before others begin. A run in which a
+ * reply must not count is still covered, by delaying the original message until its operation has
+ * ended.
+ *
+ * Second, the messages of a finished read are discarded. At most they would repair a replica. The
+ * write's own replication message has the same effect, and it has either reached that replica
+ * already or is still waiting.
  */
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Board } from '../board.ts';
@@ -22,7 +29,10 @@ import { mayBegin, requestFor } from './target.ts';
 import type { Target } from './target.ts';
 
 export interface TargetState extends SearchState {
-  /** Three bits for each client: the replica that it must keep to, counted from 1, or 0 if it may ask any. */
+  /**
+   * The replica that each client is fixed to, packed into three bits per client. Replicas are
+   * numbered from 1, and 0 means that the client may use any replica.
+   */
   readonly homes: number;
 }
 
@@ -35,8 +45,9 @@ interface Step {
 }
 
 /**
- * Builds the state spaces in which the search looks for `target`. `start` must be a board without requests. Its only
- * action, if it has one, makes a clock slow.
+ * Builds the two state spaces in which the search looks for `target`: in `hopping` a client may
+ * switch replicas, and in `sticky` it may not. `start` must be a board without requests. Its only
+ * action, if it has any, makes a clock slow.
  */
 export function targetSpaces(start: Board, target: Target) {
   const { settings } = start;
@@ -45,7 +56,7 @@ export function targetSpaces(start: Board, target: Target) {
   const replicas = MODE_TRAITS[settings.mode].clientsCoordinate
     ? [undefined]
     : replicaIdsOf(settings);
-  /** By client, operation and replica. */
+  /** The request moves, indexed by client, then operation, then replica. */
   const moves: Move[][][] = target.map((own, client) =>
     own.map((operation, at) =>
       replicas.map((replica) => space.moveOf(requestFor(operation, client, replica), at)),
@@ -61,7 +72,8 @@ export function targetSpaces(start: Board, target: Target) {
       const shift = client * HOME_BITS;
       const home = (homes >> shift) & HOME_MASK;
       const others = homes & ~(HOME_MASK << shift);
-      // After a client's last request, its replica no longer matters. Clearing it lets more states be merged.
+      // Forget the client's replica after its last request, because it no longer matters. This lets
+      // more states be merged.
       const keepsHome = isSticky && began + 1 < target[client]!.length;
       for (const [at, event] of moves[client]![began]!.entries())
         if (home === 0 || home === at + 1)
@@ -102,7 +114,10 @@ export function targetSpaces(start: Board, target: Target) {
   return { hopping: spaceWhere(false), sticky: spaceWhere(true) };
 }
 
-/** True if every operation has ended, or has at least begun where it is open. */
+/**
+ * Returns whether every operation of the target has ended. A write that gets no reply only needs to
+ * have begun.
+ */
 export const isComplete = ({ history }: SearchState, target: Target): boolean =>
   history.clients.every(({ began, ended }, client) => {
     const own = target[client]!;

@@ -1,16 +1,25 @@
-/** The systems that are asked whether they could answer like a typed history. */
+/**
+ * The replication systems for which the app checks whether they could produce a history that the
+ * user typed.
+ */
 import type { BoardSettings } from '../settings.ts';
 
-/** In the order in which they are listed. `cp` is Raft, as on the board. */
+/** The systems, in display order. `cp` is Raft, as on the whiteboard. */
 export const HISTORY_SYSTEMS = ['ap', 'primary', 'quorum', 'read-repair', 'cp'] as const;
 export type HistorySystem = (typeof HISTORY_SYSTEMS)[number];
 
 interface SystemTraits {
-  /** Every system has three replicas. */
+  /** The whiteboard settings that define the system. Every system has three replicas. */
   readonly settings: Partial<BoardSettings>;
-  /** True if timestamps order its writes. No clock can change the order of a log. */
+  /**
+   * True if the system orders writes by timestamp, so that clock skew matters. Clocks cannot change
+   * the order of a replicated log.
+   */
   readonly usesClocks?: true;
-  /** True if it guarantees a legal order, so that a history without one needs no search. */
+  /**
+   * True if the system is linearizable, so that a history with no valid order can be rejected
+   * without a search.
+   */
   readonly isLinearizable?: true;
 }
 

@@ -1,25 +1,37 @@
-/** A typed history in a board's terms: what a run must do to answer like it. It is plain data, which a worker can take. */
+/**
+ * Defines the target of the history search: a history that the user typed, translated to the
+ * whiteboard's clients, keys and values. It specifies what a run must do to reproduce the history.
+ * A target is plain data, so it can be sent to a worker.
+ */
 import type { ActionOf } from '../actions.ts';
 import { CLIENTS } from '../settings.ts';
 
 export interface TargetOperation {
-  /** Its place among the operations of the typed history. */
+  /** The operation's index in the typed history. */
   readonly index: number;
   readonly kind: 'read' | 'write';
-  /** One of the board's keys. */
+  /** The whiteboard key that the operation reads or writes. */
   readonly key: string;
-  /** The number that it writes, or must read. Every key starts at 0. */
+  /** The value that the operation writes, or that it must read. Every key starts at 0. */
   readonly value: number;
-  /** For each client, how many of its operations must have ended before this one begins. */
+  /**
+   * For each client, the number of its operations that must have ended before this operation
+   * begins.
+   */
   readonly after: readonly number[];
-  /** True for a write that gets no answer. It is the last operation of its client. */
+  /**
+   * True for a write that gets no reply. Such a write is always the last operation of its client.
+   */
   readonly isOpen: boolean;
 }
 
-/** Each client's operations, in its own order. */
+/** The operations of a history, as one list per client in that client's order. */
 export type Target = readonly (readonly TargetOperation[])[];
 
-/** `ended` has the number of operations that each client has finished. */
+/**
+ * Returns whether all operations that must precede this operation have ended. `ended` holds the
+ * number of operations that each client has finished.
+ */
 export const mayBegin = ({ after }: TargetOperation, ended: readonly number[]): boolean =>
   after.every((count, client) => ended[client]! >= count);
 
@@ -40,8 +52,9 @@ export function requestFor(
 }
 
 /**
- * The clients whose last operation is an answered write that another operation waits for. Leaving any other write open
- * would change nothing, or keep its client from going on.
+ * Returns the clients whose last operation is a completed write that another operation must follow.
+ * Only these writes are worth leaving unanswered: for any other write, doing so would change
+ * nothing or would block its client's later operations.
  */
 export const clientsWithAwaitedWrite = (target: Target): number[] =>
   [...target.keys()].filter((client) => {
@@ -50,7 +63,10 @@ export const clientsWithAwaitedWrite = (target: Target): number[] =>
     return isAwaited && own.at(-1)!.kind === 'write';
   });
 
-/** The same target, except that the last operation of `client` is never answered, so that nothing waits for it. */
+/**
+ * Returns a copy of the target in which the last operation of `client` is never answered, so that
+ * no other operation has to wait for it.
+ */
 export function withLastOpen(target: Target, client: number): Target {
   const last = target[client]!.at(-1)!;
   const answered = target[client]!.length - 1;
@@ -63,7 +79,7 @@ export function withLastOpen(target: Target, client: number): Target {
   );
 }
 
-/** A read of a value that is neither the initial one nor written by anybody. */
+/** Finds a read of a value that is not the initial value and that no operation writes. */
 export function readOfUnwritten(target: Target): TargetOperation | undefined {
   const operations = target.flat();
   const isWritten = ({ key, value }: TargetOperation): boolean =>

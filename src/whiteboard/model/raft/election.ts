@@ -13,19 +13,28 @@ import { isUp, replicaOn } from '../situation.ts';
 
 type Refusal = Extract<RaftNote, { kind: 'refused-vote' }>;
 
-/** A voter that does not answer is `down`, or `cut` off from the candidate. */
+/**
+ * A server's response to a vote request: the vote, or the reason for refusing it. A server that
+ * does not answer is either `down`, or `cut` off from the candidate.
+ */
 export type Vote = 'granted' | Refusal['why'] | 'down' | 'cut';
 
 export interface Election {
-  /** The term that the candidate asks for. */
+  /** The term for which the candidate requests votes. */
   readonly term: number;
-  /** By replica. The candidate grants its own vote. */
+  /** Each replica's vote, in replica order. The candidate votes for itself. */
   readonly votes: readonly Vote[];
-  /** Whether it leads once all replies have arrived. A reply with a higher term deposes it, even after a majority. */
+  /**
+   * Whether the candidate is the leader once all replies have arrived. A reply with a higher term
+   * makes it step down, even after it has won a majority.
+   */
   readonly wins: boolean;
 }
 
-/** Returns the vote messages that were delivered. */
+/**
+ * Delivers vote requests and their replies until none are left, and returns the delivered messages.
+ * Only messages with an id of at least `firstId` are delivered.
+ */
 function deliverVotes(simulation: Simulation, firstId: number): Flight[] {
   const delivered: Flight[] = [];
   for (;;) {
@@ -38,7 +47,10 @@ function deliverVotes(simulation: Simulation, firstId: number): Flight[] {
   }
 }
 
-/** Null if the server cannot stand, because it is down or leads already. */
+/**
+ * Simulates the election that `host` would start if it timed out now. Returns null if the server is
+ * down or is already the leader.
+ */
 export function electionOf({ settings, simulation: now }: Stage, host: string): Election | null {
   const { slot } = replicaOn(now, host)!;
   const facts = now.facts(slot);

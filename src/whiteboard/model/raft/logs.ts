@@ -1,4 +1,7 @@
-/** The servers of a board under CP as plain data: each one's log, its role, and the election that it could start. */
+/**
+ * Describes the Raft servers of a whiteboard in CP mode as plain data: each server's log, its role,
+ * and the result of the election that it could start.
+ */
 import type { LogEntry, OperationId } from '../../../engine/model.ts';
 import type { Board } from '../board.ts';
 import { replicaIdsOf } from '../settings.ts';
@@ -8,25 +11,28 @@ import type { Election } from './election.ts';
 
 export interface BoardEntry {
   readonly term: number;
-  /** Null for a typed entry, and for the no-op with which a leader begins its term. */
+  /**
+   * The client request in this entry. It is null for an entry of the initial logs that the user
+   * typed, and for a no-op.
+   */
   readonly request: OperationId | null;
-  /** True for that no-op. */
+  /** True for the no-op entry with which a leader begins its term. */
   readonly isNoOp: boolean;
-  /** True if some leader has committed it, whether or not this server knows. */
+  /** True if some leader has committed the entry, whether or not this server knows that. */
   readonly isCommitted: boolean;
 }
 
 export interface RaftServer {
   readonly id: string;
   readonly role: 'leader' | 'candidate' | 'follower' | 'down';
-  /** Null while it is down. */
+  /** The server's current term, or null while the server is down. */
   readonly term: number | null;
-  /** From index 1. A server that is down keeps its log. */
+  /** The server's log, starting at index 1. A server that is down keeps its log. */
   readonly log: readonly BoardEntry[];
   readonly election: Election | null;
 }
 
-/** The board and those before it, latest first. */
+/** Returns the board and all of its earlier versions, latest first. */
 function boardsUpTo(latest: Board): Board[] {
   const boards: Board[] = [];
   for (let board: Board | null = latest; board; board = board.before) boards.push(board);
@@ -34,8 +40,9 @@ function boardsUpTo(latest: Board): Board[] {
 }
 
 /**
- * The entries from index 1 on, since index 0 holds the first configuration. A board is too short for a snapshot to remove
- * any. Undefined while the server is down.
+ * Returns a server's log entries from index 1 on, or undefined while the server is down. Index 0 is
+ * skipped because it holds the initial configuration. A board's run is too short for a snapshot to
+ * have removed any entries.
  */
 function entriesAt({ simulation }: Board, slot: number): readonly LogEntry[] | undefined {
   const { protocol, state } = simulation.replicas[slot]!;
@@ -43,7 +50,10 @@ function entriesAt({ simulation }: Board, slot: number): readonly LogEntry[] | u
   return log?.entries.slice(1, log.length);
 }
 
-/** A server forgets its commit index when it crashes, so the earlier boards count too. */
+/**
+ * Returns the longest log prefix that any server has ever committed. Earlier steps are examined
+ * too, because a server forgets its commit index when it crashes.
+ */
 function committedEntries(latest: Board): readonly LogEntry[] {
   let committed: readonly LogEntry[] = [];
   for (const board of boardsUpTo(latest))
@@ -54,7 +64,7 @@ function committedEntries(latest: Board): readonly LogEntry[] {
   return committed;
 }
 
-/** Empty unless the board's mode is CP. */
+/** Returns the state of each Raft server, or an empty list if the board is not in CP mode. */
 export function raftServers(board: Board): RaftServer[] {
   const { settings, simulation } = board;
   if (settings.mode !== 'cp') return [];

@@ -1,12 +1,19 @@
 /**
- * Reads one server's line in the ways that books and exams write Raft's logs. A line has an optional name, optional
- * fields such as `term=3` or `votedFor=S2`, and the entries. An entry is a term, alone or with a command or its index:
- * `2`, `T2`, `2:x=3`, `(2, x=3)`, `x=3@2`, or `2.5`. Spaces, commas and bars separate the entries. Whether the lines fit
- * together is checked in typed-logs.ts.
+ * Parses one line of a typed Raft log exercise, which describes one server. It accepts the various
+ * notations that books and exams use.
+ *
+ * A line has an optional name, optional fields such as `term=3` or `votedFor=S2`, and the log
+ * entries. An entry is a term, either alone or with a command or an index: `2`, `T2`, `2:x=3`, `(2,
+ * x=3)`, `x=3@2`, or `2.5`. Entries are separated by spaces, commas or vertical bars.
+ *
+ * typed-logs.ts checks whether the lines are consistent with each other.
  */
 
 export interface TypedEntry {
-  /** The term alone, or two numbers of which one may be the index. */
+  /**
+   * The entry's numbers: either just its term, or its term and a second number that may be its
+   * index.
+   */
   readonly numbers: readonly number[];
   readonly command?: string;
 }
@@ -14,7 +21,10 @@ export interface TypedEntry {
 export interface TypedLine {
   readonly name: string | undefined;
   readonly term: number | undefined;
-  /** Null if the line says that the server has not voted. */
+  /**
+   * The server that this server voted for. It is null if the line says that the server has not
+   * voted, and undefined if the line does not say.
+   */
   readonly votedFor: string | null | undefined;
   readonly entries: readonly TypedEntry[];
 }
@@ -28,8 +38,8 @@ const VOTED_FOR = /\bvoted[ _]?for\s*[:=]?\s*(\(\w\)|(?:server |node )?[^\s,;:|)
 const VOLATILE = /\b(?:commit(?:[ _]?index)?|last[ _]?applied)\s*[:=]?\s*(\d+)/gi;
 const NOTHING = /^(?:[-–—_∅]+|empty|none|null|nil|nobody)$/i;
 /**
- * Matches the mark that books put beside a leader. It is refused, because it would otherwise be read as a command, and
- * a board cannot begin with a leader.
+ * Matches the mark that books put next to a leader. The parser rejects this mark, because a board
+ * cannot start with a leader and the mark would otherwise be read as a command.
  */
 const LEADER_MARK = /^(?:L|[Ll]eader|LEADER)$/;
 const NUMBER = /^t?(\d+)$/i;
@@ -54,7 +64,10 @@ const insideBrackets = (text: string): string | undefined => /^[([{⟨](.*)[)\]}
 
 const numberIn = (text: string): number => Number(NUMBER.exec(text)![1]);
 
-/** Reads what stands in an entry's brackets. The numbers come first, or else the term is the last part. */
+/**
+ * Parses the text inside an entry's brackets. Either the numbers come before the command, or the
+ * term comes after it.
+ */
 function bracketedEntry(inside: string): TypedEntry {
   const parts = splitEntries(inside.replaceAll(/\b(?:term|index|cmd|command)[:= ]/gi, ''));
   const firstWord = parts.findIndex((part) => !NUMBER.test(part));
@@ -64,7 +77,10 @@ function bracketedEntry(inside: string): TypedEntry {
   return { numbers: numbers.map(numberIn), command: parts.join(' ') };
 }
 
-/** An entry without numbers is a command that stands alone. */
+/**
+ * Parses one entry. If the text has no term, the result has no numbers and the whole text is its
+ * command.
+ */
 function entryOf(text: string): TypedEntry {
   const inside = insideBrackets(text);
   if (inside !== undefined) return bracketedEntry(inside);
@@ -79,7 +95,9 @@ function entryOf(text: string): TypedEntry {
   return command ? { numbers: [Number(term)], command } : { numbers: [], command: text };
 }
 
-/** Returns the part that cannot be read, if there is one. */
+/**
+ * Parses the entries of a line. If a part cannot be parsed, returns that part as a string instead.
+ */
 function entriesIn(text: string, entryBracket: string | undefined): TypedEntry[] | string {
   const tight = text
     .replaceAll(/\s*(=|←|<-|→|->|:|@)\s*/g, '$1')
@@ -89,8 +107,9 @@ function entriesIn(text: string, entryBracket: string | undefined): TypedEntry[]
   const list = isList ? insideBrackets(outer[0]!) : undefined;
   const parts = list === undefined ? outer : splitEntries(list);
   const entries: TypedEntry[] = [];
-  // A table pads a short log with dashes. One that stands before an entry would be a hole in the log.
-  for (const part of parts.slice(0, parts.findLastIndex((each) => !NOTHING.test(each)) + 1)) {
+  // Ignore trailing dashes, with which tables pad a short log. A dash before an entry would be a
+  // hole in the log, so it is still rejected.
+  for (const part of parts.slice(0, parts.findLastIndex((token) => !NOTHING.test(token)) + 1)) {
     const { numbers, command } = entryOf(part);
     const previous = entries.at(-1);
     if (numbers.length === 0 && LEADER_MARK.test(command ?? '')) return part;
@@ -103,14 +122,21 @@ function entriesIn(text: string, entryBracket: string | undefined): TypedEntry[]
   return entries;
 }
 
-/** The opening bracket in which the text puts each entry, if it does. A log of one such entry would look like a list. */
+/**
+ * Returns the opening bracket that the text puts around each entry, or undefined if entries are not
+ * bracketed. Without this, a log with a single bracketed entry would be mistaken for a bracketed
+ * list.
+ */
 export const entryBracketIn = (text: string): string | undefined =>
   /\)[ ,|]*\(|\][ ,|]*\[|\}[ ,|]*\{|⟩[ ,|]*⟨/.exec(text)?.[0].at(-1);
 
-/** Returns the part that cannot be read, if there is one. */
+/** Parses one server's line. If a part cannot be parsed, returns that part as a string instead. */
 export function readLine(line: string, entryBracket?: string): TypedLine | string {
   let rest = line;
-  /** Removes a field. A word that occurs several times belongs to the entries, as in `(term 1) (term 2)`. */
+  /**
+   * Removes a field from the rest of the line and returns its value. A field that occurs several
+   * times is left alone, because it belongs to the entries, as in `(term 1) (term 2)`.
+   */
   const take = (field: RegExp): string | undefined => {
     const [match, second] = rest.matchAll(field);
     if (!match || second) return undefined;

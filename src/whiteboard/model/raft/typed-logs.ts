@@ -1,9 +1,12 @@
 /**
- * Turns typed logs into the settings and labels of a board, or says why Raft could not have produced them.
+ * Converts Raft logs that the user has typed into the settings and labels of a whiteboard, or
+ * reports why Raft could not have produced those logs.
  *
- * An exercise rarely gives all that a server stores, so two things are filled in. A server without a current term gets
- * the highest term in the text, so that its election is decided by the logs alone. A server whose current term already
- * has entries has voted for the server with the most of them, or that term could get a second leader.
+ * An exercise rarely gives a server's full state, so two things are filled in. A server without a
+ * current term gets the highest term in the text, so that elections are decided by the logs alone.
+ * If a server's current term already has entries and no vote is given, the server is assumed to
+ * have voted for the server with the most of those entries. Otherwise that term could elect a
+ * second leader.
  */
 import { COMMANDS, LABEL_LENGTHS, entryId } from '../labels.ts';
 import type { BoardLabels } from '../labels.ts';
@@ -25,7 +28,7 @@ export type LogsProblem =
   | {
       readonly kind: 'logMatching';
       readonly names: readonly [string, string];
-      /** Both logs have the same term at `index`, and differ at `differsAt`. */
+      /** An index at which both logs have the same term, although they differ at `differsAt`. */
       readonly index: number;
       readonly differsAt: number;
     }
@@ -42,15 +45,21 @@ interface Server extends Pick<TypedLine, 'term' | 'votedFor'> {
   readonly commands: readonly (string | undefined)[];
 }
 
-/** The indexes above a table, and the rule below them. */
+/** Matches a table's header row of indexes, or the horizontal rule below it. */
 const HEADING = /^[\s|]*(?:(?:log )?(?:index|indices|idx|slot)\b[\s\d:,|]*|[-=+:|\s]{3,})$/i;
-/** A comment, or a title such as `Figure 7`. */
+/** Matches a comment, or a title such as `Figure 7`. */
 const TITLE =
   /^ ?(?:#|\/\/|(?:logs?|fig(?:ure|\.)?|exercise|question|problem|example) ?[\d.]*:? ?$)/i;
-/** A semicolon begins the next server, unless a field of the same server follows it. */
+/**
+ * Matches a semicolon that separates two servers on one line. A semicolon inside brackets, or
+ * before another field of the same server, does not match.
+ */
 const NEXT_SERVER = /;(?![^([]*[)\]])(?!\s*(?:log|term|current|voted|commit|last))/i;
 
-/** In pairs of numbers, the position of the one that counts 1, 2, 3 in every log. Undefined if neither does. */
+/**
+ * Finds out which number is the index when entries are written as pairs of numbers. Returns the
+ * position (0 or 1) whose numbers count 1, 2, 3 in every log, or undefined if neither does.
+ */
 const indexPosition = (lines: readonly TypedLine[]): number | undefined =>
   [0, 1].find((position) =>
     lines.every(({ entries }) =>
@@ -58,7 +67,10 @@ const indexPosition = (lines: readonly TypedLine[]): number | undefined =>
     ),
   );
 
-/** Above named servers, a line of consecutive numbers without a name is more likely their indexes than a log. */
+/**
+ * Returns whether the line is an unnamed row of consecutive numbers. Above named servers, such a
+ * line is more likely a row of indexes than a log.
+ */
 const isRowOfIndexes = ({ name, entries }: TypedLine): boolean =>
   name === undefined &&
   entries.length > 1 &&
@@ -88,7 +100,7 @@ function serversIn(text: string): Server[] | LogsProblem {
     };
   const position = indexPosition(lines);
   const termOf = ({ numbers }: TypedEntry): number => numbers.at(position === 0 ? -1 : 0)!;
-  // A second number that is not the index is the value that was written.
+  // If an entry's second number is not its index, treat it as the value that was written.
   const commandOf = ({ numbers, command }: TypedEntry): string | undefined =>
     command ?? (position === undefined ? numbers[1]?.toString() : undefined);
   return lines.map(({ entries, name, ...rest }, at) => ({
@@ -99,7 +111,10 @@ function serversIn(text: string): Server[] | LogsProblem {
   }));
 }
 
-/** Finds `(a)` by `a`, and `S2` by `2` or `server 2`. */
+/**
+ * Returns the index of the server with the given name, or -1. Matching is loose: `a` finds `(a)`,
+ * and `2` or `server 2` finds `S2`.
+ */
 function positionOfName(servers: readonly Server[], wanted: string): number {
   const core = (name: string): string =>
     name.toLowerCase().replaceAll(/^(?:server|node|s)(?=\s*\d)|[\s().]/g, '');
@@ -121,7 +136,10 @@ function problemOfServer(server: Server, servers: readonly Server[]): LogsProble
   return votedFor && positionOfName(servers, votedFor) < 0 ? { kind: 'vote', line } : undefined;
 }
 
-/** Two logs that have the same term at an index must be identical up to that index. */
+/**
+ * Checks Raft's Log Matching property: two logs that have the same term at an index must be
+ * identical up to that index.
+ */
 function logMatchingProblem(first: Server, second: Server): LogsProblem | undefined {
   const shared = first.log.findLastIndex((term, at) => term === second.log[at]);
   const differs = first.log.slice(0, shared + 1).findIndex((term, at) => {
@@ -153,7 +171,8 @@ function problemOf(servers: readonly Server[]): LogsProblem | undefined {
     .flatMap((first, at) => servers.slice(at + 1).map((next) => logMatchingProblem(first, next)))
     .find(Boolean);
   if (ofPair) return ofPair;
-  // Only a leader creates entries, and a majority must have reached its term to elect it.
+  // Check that a majority has reached the highest term in any log. Only a leader creates entries,
+  // and it needs a majority to be elected.
   const term = Math.max(0, ...servers.flatMap(({ log }) => log));
   const reached = servers.filter((server) => (server.term ?? term) >= term);
   return 2 * reached.length > servers.length ? undefined : { kind: 'noMajority', term };
