@@ -72,7 +72,12 @@ const offlineFile = (name: string, body: Buffer): OfflineFile => ({
     : createHash('sha256').update(body).digest('hex').slice(0, 12),
   bytes: gzipSync(body).length,
   ...(name.endsWith('.html') && body.length < MAX_EMBEDDED_PAGE_BYTES && { html: body.toString() }),
-  part: CACHED_ON_USE.test(name) || REFERENCE.test(name) ? 'seen' : REST.test(name) ? 'rest' : 'playground',
+  part:
+    CACHED_ON_USE.test(name) || REFERENCE.test(name)
+      ? 'seen'
+      : REST.test(name)
+        ? 'rest'
+        : 'playground',
   language: LANGUAGES.find(([, names]) => names.test(name))?.[0] ?? null,
 });
 

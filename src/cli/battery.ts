@@ -163,7 +163,9 @@ async function runBattery({
     ...(values.strict ? missed : []),
     ...((values.strict || values.survive) && goalStatus !== 'met' ? [`survive ${goal}`] : []),
     ...(values.strict && hasLoss(found, chosen.scenario) ? ['nothing-lost'] : []),
-    ...required.filter((name) => !met.includes(name) || untested.some((test) => test.name === name)),
+    ...required.filter(
+      (name) => !met.includes(name) || untested.some((test) => test.name === name),
+    ),
   ]);
   const scenario = chosen.scenario.name;
   const seed = chosen.run.seed;

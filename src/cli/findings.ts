@@ -123,7 +123,9 @@ export class FindingsCollector {
     ];
     return Object.fromEntries([
       ...(all.length > 0 ? named('', all) : []),
-      ...(all.length > 1 ? all.flatMap((leadership) => named(`${leadership.service}.`, [leadership])) : []),
+      ...(all.length > 1
+        ? all.flatMap((leadership) => named(`${leadership.service}.`, [leadership]))
+        : []),
     ]);
   }
 }
@@ -140,7 +142,9 @@ export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
     ...warning,
     atMs: at / 1000,
   }));
-  const abandoned = simulation.history.filter((operation) => isAbandoned(simulation, operation)).length;
+  const abandoned = simulation.history.filter((operation) =>
+    isAbandoned(simulation, operation),
+  ).length;
   return {
     ...(abandoned > 0 && { abandoned }),
     ...(skipped.length > 0 && { skipped }),

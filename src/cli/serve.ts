@@ -24,7 +24,8 @@ export function serveCommand(
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));
     const { files, publicUrl } = readSite(folder, values['public-url'], words);
     // Recomputed for each request, because the machine may join a network after the server starts.
-    const network = () => networkAddresses(server.address() as AddressInfo, listInterfaces(interfaces));
+    const network = () =>
+      networkAddresses(server.address() as AddressInfo, listInterfaces(interfaces));
     const server: Server = pageServer(files, () => network().map(({ url }) => url));
     const bound = await listen(server, host, port, words);
     const address = ownUrl(bound);

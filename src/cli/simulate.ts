@@ -34,7 +34,9 @@ async function simulateOrList({
     throw new UsageError(cli.usage.needs({ option: `--${lone}`, otherOption: '--incident' }));
   if (source === undefined) {
     if (!options.list) throw new UsageError(cli.usage.whatToSimulate);
-    const all = BUILT_IN.map((scenario) => (builtInSystem(scenario.name) ? expandCrowd(scenario) : scenario));
+    const all = BUILT_IN.map((scenario) =>
+      builtInSystem(scenario.name) ? expandCrowd(scenario) : scenario,
+    );
     return options.json ? json(all.map(listed)) : listText(all, cli);
   }
   const chosen = await chosenRun(source, options, cli);

@@ -74,7 +74,9 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
   if (values.print) {
     if (what === undefined) throw new UsageError(words.usage.printsSystem);
     const languages = values['all-languages'] ? LINK_LANGUAGES : [language];
-    const texts = languages.map(async (textLanguage) => [textLanguage, await textOf(chosen[0]!, textLanguage)] as const);
+    const texts = languages.map(
+      async (textLanguage) => [textLanguage, await textOf(chosen[0]!, textLanguage)] as const,
+    );
     const text = chosen[0]!.text ?? (isBuiltIn ? Object.fromEntries(await Promise.all(texts)) : {});
     return {
       text: systemText({ ...chosen[0]!, ...(Object.keys(text).length > 0 && { text }) }),

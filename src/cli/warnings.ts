@@ -116,11 +116,10 @@ function modeIgnored(
   const byOption = new Set(set.map((text) => text.split('=')[0]));
   const explicitLevels = services.flatMap(([id, service]) => {
     const { hosts, initial } = service;
-    const [own, preset] = [service, { mode, hosts, initial }].map((definition) =>
-      resolveService(id, definition),
-    );
-    return LEVELS.filter((level) => own![level] !== preset![level])
-      .map((level) => [`services.${id}.${level}`, own![level]] as const)
+    const own = resolveService(id, service);
+    const preset = resolveService(id, { mode, hosts, initial });
+    return LEVELS.filter((level) => own[level] !== preset[level])
+      .map((level) => [`services.${id}.${level}`, own[level]] as const)
       .filter(([path]) => !byOption.has(path));
   });
   if (explicitLevels.length === 0) return [];

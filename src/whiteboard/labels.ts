@@ -87,7 +87,9 @@ export function messageParts(context: BoardContext, message: WaitingMessage) {
   const content = contentOf(context, message);
   const hasTwin = view.offers.messages.some(
     (other) =>
-      other.to === message.to && other.from !== message.from && contentOf(context, other) === content,
+      other.to === message.to &&
+      other.from !== message.from &&
+      contentOf(context, other) === content,
   );
   const what = hasTwin ? text.from({ content, name: nameOf(message.from) }) : content;
   return { what, to: nameOf(message.to) };

@@ -62,7 +62,9 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   const offered =
     choice?.kind === 'request' || choice?.kind === 'resend' ? actionsFor(view, choice) : [];
   const isChoosingClient = choice?.kind === 'request' && !choice.client;
-  const action = offered.find((candidate) => (isChoosingClient ? candidate.client : candidate.replica) === id);
+  const action = offered.find(
+    (candidate) => (isChoosingClient ? candidate.client : candidate.replica) === id,
+  );
   // In a puzzle, a client has no menu, because the puzzle's requests have their own buttons.
   const hasNoMenu =
     view.puzzle && (props.lane.kind === 'client' || actionsOf(context, id).length === 0);

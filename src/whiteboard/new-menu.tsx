@@ -1,4 +1,4 @@
-/** The menu with all ways to start a board. */
+/** The whiteboard's "New" menu, which lists all the ways to start a board. */
 import { useShell } from '../ui/kit/context.ts';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
 import { panelTitle } from '../ui/kit/registry.ts';

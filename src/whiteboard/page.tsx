@@ -1,4 +1,8 @@
-/** The whiteboard's page. */
+/**
+ * The whiteboard's page, on which the user steps a run by hand: sending requests, delivering
+ * messages and injecting faults. It lays out the diagram, the controls and the verdicts. The state
+ * is in state.ts, and the logic in model/.
+ */
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { personName, shortPlaceName } from '../ui/text/names.ts';
@@ -28,8 +32,11 @@ import { Logs } from './raft/logs.tsx';
 import { Outcome } from './raft/outcome.tsx';
 import './whiteboard.css';
 
-/** On a phone the time axis is vertical, provided that the lanes fit side by side. */
-const DOWN = { widthPx: 480, lanes: 8 };
+/**
+ * The limits for drawing the time axis vertically: the page must be narrower than `widthPx`, and
+ * have at most `lanes` lanes.
+ */
+const VERTICAL_LIMITS = { widthPx: 480, lanes: 8 };
 
 export function WhiteboardPage() {
   const { app, words, language } = useShell();
@@ -44,7 +51,7 @@ export function WhiteboardPage() {
   const main = useRef<HTMLElement>(null);
   const isSlide = useStore(layoutWindow, (state) => state.view !== null);
   const { width } = useMeasured(main, widthAndFontSize, { width: 0, fontSizePx: 16 });
-  const isPhone = isCompact && width < DOWN.widthPx;
+  const isPhone = isCompact && width < VERTICAL_LIMITS.widthPx;
   useEffect(() => board.attach(), [board]);
   useEffect(() => main.current?.focus({ preventScroll: true }), []);
   useBoardKeys(board);
@@ -54,10 +61,11 @@ export function WhiteboardPage() {
       view.diagram.lanes.some((lane) => lane.id === id && lane.kind === 'client');
     const nameOf = (id: string) =>
       view.labels.names?.[id] ?? (isClient(id) ? personName : shortPlaceName)(words, id);
-    const isDown = isPhone && view.diagram.lanes.length <= DOWN.lanes;
+    const isDown = isPhone && view.diagram.lanes.length <= VERTICAL_LIMITS.lanes;
     return { board, view, text, nameOf, isCompact, isDown, isSlide };
   }, [board, view, text, words, isCompact, isPhone, isSlide]);
-  // Before the first step the diagram is empty, so a slide gives its room to the logs.
+  // On a slide of a Raft board with no steps, hide the empty diagram and give its space to the
+  // logs.
   const hasOnlyLogs = isSlide && view?.step === 0 && view.servers.length > 0;
   usePageDrawn(Boolean(context && diagramWords) || hasFailed);
   return (
@@ -94,7 +102,10 @@ export function WhiteboardPage() {
               <Tray />
             ))}
           <Bar />
-          {/* Presenting starts it anew, with the verdicts in view. */}
+          {/*
+           * The key remounts the side column when presenting starts or stops, which scrolls it back
+           * to the verdicts.
+           */}
           <div key={String(isPresenting)} className="board-side">
             {puzzle ? (
               <PuzzleTask id={puzzle} />

@@ -1,4 +1,7 @@
-/** The fields in which the user edits a board's labels: its title, the names of its lanes and keys, and its values. */
+/**
+ * The input fields in which the user edits a whiteboard's labels: its title, the names of its
+ * clients, replicas and keys, and the words shown for its values.
+ */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { Label } from '../ui/diagram/labels.ts';
@@ -18,15 +21,21 @@ interface FieldProps {
   readonly value: string;
   readonly maxLength: number;
   readonly placeholder?: string;
-  /** Texts that are refused, because something else on the board shows them. */
+  /**
+   * Texts that the field rejects, because they are already used for something else on the board.
+   */
   readonly taken?: readonly string[];
   /** True if the field takes the focus when it appears, with its text selected. */
   readonly takesFocus?: boolean;
   readonly onSave: (text: string) => void;
 }
 
-/** Why a text cannot be used, if it cannot. A field that stopped at its limit would cut a text short in silence. */
-function refusalOf(
+/**
+ * Returns an error message if the typed text is too long or already in use, or null if it is valid.
+ * We show an error instead of setting `maxLength` on the input, which would silently truncate the
+ * text.
+ */
+function validationError(
   { rename }: BoardMessages,
   typed: string,
   limit: number,
@@ -36,7 +45,10 @@ function refusalOf(
   return taken.includes(typed) ? rename.taken : null;
 }
 
-/** Saves on Enter, when the focus leaves it, and when its menu closes. Escape takes the typing back. */
+/**
+ * A text input for one label. It saves on Enter, on blur, and when its menu closes. Escape discards
+ * the edit.
+ */
 function LabelField({
   label,
   value,
@@ -47,12 +59,13 @@ function LabelField({
   onSave,
 }: FieldProps) {
   const { text } = useBoard();
-  // The typed text stays on show until the board has the new value.
+  // Keep showing the typed text until the board's value changes, which happens asynchronously.
   const [draft, setDraft] = useState({ text: value, base: value });
   const shown = draft.base === value ? draft.text : value;
   if (draft.base !== value) setDraft({ text: value, base: value });
   const isUnsaved = useRef(false);
-  const refusal = shown.trim() === value ? null : refusalOf(text, shown.trim(), maxLength, taken);
+  const refusal =
+    shown.trim() === value ? null : validationError(text, shown.trim(), maxLength, taken);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (!takesFocus) return;
@@ -67,7 +80,8 @@ function LabelField({
   const saveOnClose = useEffectEvent(save);
   useEffect(() => () => saveOnClose(), []);
   useEffect(() => {
-    // An open menu takes Escape before the field would hear it, so this listens ahead of the menu.
+    // Listen in the capture phase, because an open menu would otherwise handle Escape before this
+    // field receives it.
     const cancel = ({ key }: globalThis.KeyboardEvent): void => {
       if (key !== 'Escape' || !isUnsaved.current) return;
       isUnsaved.current = false;
@@ -117,7 +131,10 @@ export function TitleField() {
   );
 }
 
-/** A small screen has no room for an empty title, so there the board's menu has the field too. */
+/**
+ * The board's editable title. An empty title is hidden on a slide and on a small screen, where the
+ * board's menu offers the field instead.
+ */
 export function Title() {
   const { view, isCompact, isSlide } = useBoard();
   const { title } = view.labels;
@@ -162,7 +179,10 @@ function wordsInUse(context: BoardContext, key: string): string[] {
   return [0, ...written].map((data) => valueText(context, key, data));
 }
 
-/** Gives the client's next write a word as its value, and begins that write. */
+/**
+ * A form in which the user types a word as the value of the client's next write. Submitting it sets
+ * that label and starts the write.
+ */
 export function WriteWord({ client }: { readonly client: string }) {
   const context = useBoard();
   const { board, view, text } = context;
@@ -173,12 +193,12 @@ export function WriteWord({ client }: { readonly client: string }) {
   if (actionsFor(view, choice).length === 0) return null;
   const { key } = request;
   const { amount } = request.change;
-  const refusal = refusalOf(text, word.trim(), LABEL_LENGTHS.value, wordsInUse(context, key));
+  const refusal = validationError(text, word.trim(), LABEL_LENGTHS.value, wordsInUse(context, key));
   const write = (): void => {
     board.relabel((labels) => withWord(labels, key, amount, word));
     begin(context, choice);
   };
-  // Enter in the field presses the form's button, which also closes the menu.
+  // Use a form, so that Enter in the field clicks the submit button, which also closes the menu.
   return (
     <form className="board-label-field" onSubmit={(event) => event.preventDefault()}>
       <label>
@@ -232,8 +252,8 @@ function ValueFields({ boardKey, data }: { readonly boardKey: string; readonly d
 }
 
 /**
- * Returns the value that the user can rename by pressing this label: the value of a write, or the initial value on the
- * first replica's lane.
+ * Returns the value that the user can rename by clicking this label of the diagram, or null if
+ * there is none. It is the value of a write, or the initial value on the first replica's lane.
  */
 function valueOn({ view }: BoardContext, { of, at, lane, request }: Label) {
   const op = request?.record.op;
@@ -244,7 +264,10 @@ function valueOn({ view }: BoardContext, { of, at, lane, request }: Label) {
   return isFirst ? { key: first.key, data: 0 } : null;
 }
 
-/** Lays a button over each label that introduces a value. It opens the fields for that value and its key. */
+/**
+ * Places a button over each label of the diagram that introduces a value. The button opens the
+ * fields for renaming that value and its key.
+ */
 export function ValueEditors({ layout }: { readonly layout: Layout }) {
   const context = useBoard();
   const geometry = geometryOf(layout, context.view.diagram);

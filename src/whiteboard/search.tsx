@@ -1,4 +1,7 @@
-/** "Find a violation": searches the orders of the board's requests in a worker, and draws a shortest violation. */
+/**
+ * The UI of "Find a violation". It runs a search in a worker over the possible orders of the
+ * board's requests and messages, and shows the shortest violation on the board.
+ */
 import { useEffect, useState } from 'react';
 import { ALLOWANCES, allowancesFor, requestsUnder, untriedFaults } from './model.ts';
 import type { Allowances, BoardSearchProgress } from './model.ts';
@@ -11,7 +14,11 @@ import { createTaskRunner } from '../worker/tasks/client.ts';
 import { useBoard, useBoardState } from './context.ts';
 import { actionLabel } from './labels.ts';
 
-/** While results are hidden, it is offered in any case, or its absence would tell them. */
+/**
+ * Returns whether to offer the search. Normally it is offered only while the board has no
+ * violation. While results are hidden it is offered regardless, because a missing button would
+ * reveal the verdict.
+ */
 export function useOffersSearch(): boolean {
   const { settings, requests, verdicts, puzzle } = useBoard().view;
   const { hidesResults } = useBoardState((state) => state);
@@ -19,7 +26,7 @@ export function useOffersSearch(): boolean {
   return !puzzle && hasRequests && (hidesResults || verdicts.consistency.isLinearizable);
 }
 
-/** The requests that a search tries. The board may no longer show all of them. */
+/** Lists the requests that a search tries. The board may no longer show all of them. */
 function Requests() {
   const context = useBoard();
   const { view, text, nameOf } = context;
@@ -35,16 +42,20 @@ function Requests() {
   );
 }
 
-/** Lists the requests beside a story that the search has found, which may need only some of them. */
+/**
+ * Lists the searched requests next to a run that the search has found, because that run may use
+ * only some of them.
+ */
 export function FoundRequests() {
   const kind = useBoardState(({ notice }) => notice?.kind);
   const isSearchOpen = useBoardState((state) => state.isSearchOpen);
   return (kind === 'found' || kind === 'foundProblem') && !isSearchOpen ? <Requests /> : null;
 }
 
-/** Searches for as long as it is mounted. */
+/** Runs the search for as long as this component is mounted, and shows its progress. */
 function Progress(props: { readonly allows: Allowances }) {
-  // Other allowances mount a new search. An equal object must not restart this one.
+  // Keep the initial `allows`, so that a new but equal object does not restart the search. When the
+  // allowed faults really change, the parent remounts this component.
   const [allows] = useState(props.allows);
   const { board, view, text } = useBoard();
   const { requests } = view;
@@ -56,7 +67,8 @@ function Progress(props: { readonly allows: Allowances }) {
     runner.start('searchBoard', [{ run, requests, allows }], {
       onResult(result) {
         if (result.kind !== 'found' && result.kind !== 'error') return setProgress(result);
-        // The story may not need every kind of fault, and the next search is to try the same.
+        // Remember the allowed faults. The run that was found may not use all of them, and the next
+        // search should try the same faults.
         board.store.setState({ allows });
         if (result.kind === 'found') {
           const { states, isShortest } = result;

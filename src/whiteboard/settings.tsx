@@ -1,4 +1,7 @@
-/** The mode, R and W, and the settings that are folded away. */
+/**
+ * The whiteboard's settings controls: the consistency mode, the quorum sizes R and W, and a
+ * collapsed section of advanced settings.
+ */
 import { useId, useMemo } from 'react';
 import { savedDrafts } from '../tools/model.ts';
 import { protocolSourceOf } from '../engine/internal.ts';
@@ -21,7 +24,10 @@ const SWITCHES = [
   'checkQuorum',
   'deduplication',
 ] as const;
-/** More lanes than these can be viewed on a phone, but leave no room for a finger. */
+/**
+ * The maximum number of replicas, and of clients, to offer on a small screen. More can be
+ * displayed, but their touch targets would be too small.
+ */
 const MOST_ON_PHONE = 3;
 
 const range = (least: number, most: number): Option<number>[] =>
@@ -55,7 +61,10 @@ function Setting(props: {
   );
 }
 
-/** The three modes, a primary, and each protocol that the user has written. */
+/**
+ * The protocol selector. It lists the three standard modes, primary-backup replication, and each
+ * protocol that the user has written.
+ */
 function Protocol() {
   const { board, view, text } = useBoard();
   const { app } = useShell();
@@ -70,7 +79,9 @@ function Protocol() {
     ),
   ]);
   const protocols: (readonly [Partial<BoardSettings>, string])[] = [
-    ...MODES.map((one) => [{ mode: one }, rules[one].technicalName] as const),
+    ...MODES.map(
+      (standardMode) => [{ mode: standardMode }, rules[standardMode].technicalName] as const,
+    ),
     [{ mode: 'primary' }, text.settings.primary],
     ...[...own].map(([code, name]) => [{ mode: 'custom', source: code }, name] as const),
   ];
@@ -79,7 +90,7 @@ function Protocol() {
       {text.settings.mode}
       <Select
         value={protocols.findIndex(
-          ([one]) => one.mode === mode && (one.source ?? source) === source,
+          ([option]) => option.mode === mode && (option.source ?? source) === source,
         )}
         options={protocols.map(([, name], at) => [at, name])}
         onChange={(at) => board.set(protocols[at]![0])}
@@ -88,7 +99,10 @@ function Protocol() {
   );
 }
 
-/** Names what differs from the textbook's settings, so that a picture is not taken for the standard protocol's. */
+/**
+ * Returns a summary of the settings that differ from the defaults. It is displayed so that nobody
+ * mistakes the diagram for the standard protocol's behaviour.
+ */
 function useDifferences(): string {
   const { view, text } = useBoard();
   const { settings } = view;
@@ -178,7 +192,10 @@ function useQuorumText(): string {
     : '';
 }
 
-/** On a small screen they open from a button that names the mode. */
+/**
+ * Shows the board's settings. On a small screen they open from a button that names the mode, and on
+ * a slide they are a single line of text.
+ */
 export function Settings() {
   const { view, text, isCompact, isSlide } = useBoard();
   const { rules, mode: modeText } = useMessages();

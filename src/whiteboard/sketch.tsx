@@ -1,4 +1,8 @@
-/** The surface on which a pointer draws. It shows the stroke, and acts when the pointer is lifted. */
+/**
+ * An overlay on the whiteboard's diagram on which the user can draw with the pointer, for example
+ * an arrow to send a request. It shows the stroke while it is drawn, and performs the corresponding
+ * action when the pointer is released.
+ */
 import { useState } from 'react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { useBoard } from './context.ts';
@@ -7,8 +11,8 @@ import { meaningOf } from './stroke.ts';
 
 type Point = Pick<PointerEvent, 'clientX' | 'clientY'>;
 
-/** A shorter one is a press that slipped. */
-const LEAST_STROKE_PX = 16;
+/** A drag shorter than this counts as a click. */
+const MIN_DRAG_PX = 16;
 
 export function Sketch({ isDown }: { readonly isDown: boolean }) {
   const { board, view } = useBoard();
@@ -35,7 +39,7 @@ export function Sketch({ isDown }: { readonly isDown: boolean }) {
       },
       (end) => {
         setDrawn(null);
-        if (!end || Math.hypot(...lengthTo(end)) < LEAST_STROKE_PX) return;
+        if (!end || Math.hypot(...lengthTo(end)) < MIN_DRAG_PX) return;
         const meant = meaningAt(end);
         if (!meant) board.store.setState({ notice: { kind: 'stroke' }, choice: null });
         else if ('action' in meant) board.act(meant.action);

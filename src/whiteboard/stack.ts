@@ -1,11 +1,16 @@
-/** Moves rows apart until each has `height`, as little as possible, within `[least, most]`. `wanted` is ascending. */
+/**
+ * Positions rows of the given `height` so that they do not overlap, moving them as little as
+ * possible from their `wanted` positions and keeping them within `[least, most]`. `wanted` must be
+ * in ascending order.
+ */
 export function stacked(
   wanted: readonly number[],
   height: number,
   least: number,
   most: number,
 ): number[] {
-  // Rows that touch form a group, which is centred on what its rows want.
+  // Merge overlapping rows into groups, and centre each group on the mean of its rows' wanted
+  // positions.
   const groups: { sum: number; count: number }[] = [];
   const meanOf = ({ sum, count }: (typeof groups)[number]): number => sum / count;
   for (const [at, position] of wanted.entries()) {

@@ -1,4 +1,15 @@
-/** The board on show, and its undo stack. A worker simulates it, one request after another. */
+/**
+ * The controller and store of the whiteboard page: the current board, its undo stack, and the state
+ * of the UI.
+ *
+ * The simulation runs in a worker. Every user action becomes a request to that worker, which
+ * returns a new `BoardView`. Requests are queued and run one at a time, and each builds its input
+ * from the latest view, so quick clicks are applied in order.
+ *
+ * The controller also keeps the URL in step with the board, and saves the board in "My work" once
+ * the user has changed it. While a shared link is waiting to be opened, the URL must keep that
+ * link. If the link contains a user-written protocol, its code runs only after the user has agreed.
+ */
 import { createStore } from 'zustand/vanilla';
 import { WHITEBOARD, boardLinkOf } from '../app/state/board.ts';
 import { puzzleVisit } from '../app/state/open-puzzle.ts';
@@ -35,29 +46,36 @@ export type BoardNotice =
     }
   | { readonly kind: 'found'; readonly states: number; readonly isShortest: boolean }
   | { readonly kind: 'problem' | 'foundProblem'; readonly problem: ProtocolProblem }
-  /** A link's own protocol runs only on a press. */
+  /**
+   * The opened link contains a user-written protocol, whose code runs only after the user confirms.
+   */
   | { readonly kind: 'heldCode'; readonly run: Run };
 
-interface Earlier {
+interface UndoEntry {
   readonly script: BoardScript;
   readonly document: WorkDocument | null;
 }
 
 export interface BoardState {
-  /** Null until the worker has first answered. */
+  /** The current board, or null until the worker has returned its first result. */
   readonly view: BoardView | null;
-  readonly undoStack: readonly Earlier[];
+  readonly undoStack: readonly UndoEntry[];
   readonly choice: Choice | null;
   readonly notice: BoardNotice | null;
-  /** The id of the message whose button the user points at. */
+  /** The id of the message whose button is hovered or focused. */
   readonly pointedMessage: number | null;
-  /** The id of the Raft server whose votes are on show. */
+  /** The id of the Raft server whose votes are being shown. */
   readonly candidate: string | null;
   readonly holdsReplies: boolean;
-  /** Whether a cut between replicas lets the clients reach both sides. */
+  /**
+   * Whether a new partition affects only the replicas, so that clients can still reach both sides.
+   */
   readonly sparesClients: boolean;
   readonly hidesResults: boolean;
-  /** The search runs while it is open, and any change of the board closes it. */
+  /**
+   * Whether the search panel is open. The search runs while the panel is open, and any change to
+   * the board closes it.
+   */
   readonly isSearchOpen: boolean;
   readonly allows: Allowances;
   readonly isTypingLogs: boolean;
@@ -65,9 +83,11 @@ export interface BoardState {
 
 interface OpenOptions {
   readonly notice?: BoardNotice;
-  /** The item of My work that the board is. */
+  /** The saved item in "My work" from which the board is being opened, if any. */
   readonly item?: WorkItem | undefined;
-  /** True if the user has typed the board, which is then saved as a new item of My work at once. */
+  /**
+   * True if the user has typed the board. It is then saved immediately as a new item in "My work".
+   */
   readonly isOwn?: boolean;
 }
 
@@ -81,8 +101,12 @@ const scriptOf = ({ settings, actions, labels, memory, puzzle }: BoardScript): B
   puzzle,
 });
 
-/** What Undo leads to. A try at a puzzle outlasts a reload and its undo stack does not, so there it is the step before. */
-export function earlierOf({ view, undoStack }: BoardState): Earlier | undefined {
+/**
+ * Returns the state that Undo would restore, or undefined if there is nothing to undo. An attempt
+ * at a puzzle survives a reload but its undo stack does not, so in a puzzle with an empty stack,
+ * Undo removes the last step.
+ */
+export function earlierOf({ view, undoStack }: BoardState): UndoEntry | undefined {
   if (undoStack.length > 0 || !view?.puzzle || view.actions.length === 0) return undoStack.at(-1);
   return { script: { ...scriptOf(view), actions: view.actions.slice(0, -1) }, document: null };
 }
@@ -107,11 +131,17 @@ export class Whiteboard {
   private readonly app: App;
   private readonly storage: BoardStorage;
   private readonly runner = createTaskRunner({ maxWorkers: 1, keepAlive: true });
-  /** Null while the board is one that the user has opened, and not changed. */
+  /**
+   * The document in "My work" to which the board is saved. It is null if the user has only opened
+   * the board and has not changed it.
+   */
   private document: WorkDocument | null = null;
   private queue: Promise<void> | null = null;
   private wantedStep = 0;
-  /** The run of the link that is being opened, or that waits for a press. */
+  /**
+   * The run from a shared link that is being opened, or that is waiting for the user to allow its
+   * code.
+   */
   private receiving: Run | null = null;
 
   constructor(app: App) {
@@ -123,7 +153,10 @@ export class Whiteboard {
     return this.store.getState();
   }
 
-  /** Call while the page is open. Returns a function to call when it closes. */
+  /**
+   * Connects the whiteboard to the URL and opens the initial board. Call this when the page opens,
+   * and call the returned function when it closes.
+   */
   readonly attach = (): (() => void) => {
     const link = boardLinkOf(this.app.store);
     const takeLink = (): void => {
@@ -131,7 +164,8 @@ export class Whiteboard {
       if (received && received !== this.receiving) this.receive(received);
     };
     const setAddress = (view: BoardView | null): void => {
-      // The board on show only stands in for a link that has yet to open.
+      // Leave the URL alone while it holds a link that has not been opened yet. The current board
+      // is only a placeholder then.
       if (view && link.getState().received) return;
       if (view && view.puzzle !== addressedPuzzle()) setPlaceOn(WHITEBOARD, view.puzzle ?? '');
       if (view && !view.puzzle) setOpenedFromPage(false);
@@ -140,7 +174,8 @@ export class Whiteboard {
     };
     const puzzle = addressedPuzzle();
     const { received: waiting } = link.getState();
-    // A link whose code the user has not run must not keep a puzzle from opening.
+    // If the link is only waiting for the user to allow its code, do not handle it again. It would
+    // otherwise stop a puzzle from opening.
     const isHeld = waiting === this.receiving && this.state.notice?.kind === 'heldCode';
     if (waiting && !isHeld) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {
@@ -158,7 +193,8 @@ export class Whiteboard {
       }),
       this.store.subscribe(({ view }, before) => {
         if (view === before.view) return;
-        // Browsers limit how often the address may change, and the press is to be painted first.
+        // Debounce the URL update. Browsers limit how often the URL may change, and the result of
+        // the click should be painted first.
         clearTimeout(timer);
         timer = setTimeout(() => setAddress(view), ADDRESS_DELAY_MS);
       }),
@@ -172,14 +208,17 @@ export class Whiteboard {
     };
   };
 
-  /** Shows the page with another board. Undo leads back, and the user's own board stays in My work. */
+  /**
+   * Opens the whiteboard page with another board. Undo returns to the previous board, and the
+   * user's own board remains saved in "My work".
+   */
   open(source: BoardSource, options: OpenOptions = {}): void {
     const { notice = null, item, isOwn = false } = options;
     if (this.app.store.getState().page !== WHITEBOARD) this.app.actions.openPanel(WHITEBOARD);
     this.ask(
       () => ({ source }),
       (view) => {
-        // Undo neither leaves a puzzle nor returns to one.
+        // Clear the undo stack when entering or leaving a puzzle, so that Undo never does either.
         const undoStack = view.puzzle || this.state.view?.puzzle ? [] : this.pushed();
         this.document = item || isOwn ? this.app.work.open(item) : null;
         const { skipped, overflow } = view;
@@ -190,7 +229,10 @@ export class Whiteboard {
     );
   }
 
-  /** Opens a link's board, whose code the user has agreed to run. */
+  /**
+   * Opens the board from a shared link. If the link contains code, the user must already have
+   * agreed to run it.
+   */
   readonly openReceived = (run: Run): void => {
     const { item, memory } = this.storage.find(run) ?? {};
     this.open({ run, memory, puzzle: addressedPuzzle() }, { notice: { kind: 'received' }, item });
@@ -199,10 +241,11 @@ export class Whiteboard {
   readonly openPuzzle = (puzzle: PuzzleId): void =>
     this.open({ settings: PUZZLES[puzzle].settings, actions: [], puzzle });
 
-  /** Opens a board without steps or labels, under the same settings. */
+  /** Opens a board with the current settings, but without steps or labels. */
   readonly openEmpty = (): void => {
     const settings = this.state.view?.settings;
-    // The numbers of servers and clients were set by the typed logs, and not by the user.
+    // If the board started from typed Raft logs, keep only its mode. The logs determined the
+    // numbers of servers and clients, and the user did not choose them.
     const hasLogs = settings && settings.logs.length > 0;
     this.open({ settings: hasLogs ? { mode: settings.mode } : { ...settings }, actions: [] });
   };
@@ -211,7 +254,7 @@ export class Whiteboard {
     this.change({ kind: 'act', action: withOptions(action, this.state) });
   };
 
-  /** This keeps the step that is on screen, and any choice that the user has begun. */
+  /** Changes the board's labels. The displayed step and any unfinished choice are kept. */
   readonly relabel = (update: (labels: BoardLabels) => BoardLabels): void =>
     this.ask(
       (view) =>
@@ -224,8 +267,9 @@ export class Whiteboard {
   readonly set = (changes: Partial<BoardSettings>): void => this.change({ kind: 'set', changes });
 
   /**
-   * Shows other steps under the same settings, as one press. The board so far stays in My work. A story that the search
-   * has `found` remembers the requests that were searched.
+   * Replaces all steps with `actions` under the same settings, as one undoable change. The previous
+   * board remains saved in "My work". `found` is the notice to show if the actions come from the
+   * search; the board then remembers the requests that were searched.
    */
   readonly startOver = (actions: readonly BoardAction[], found: BoardNotice | null = null): void =>
     this.ask(
@@ -254,7 +298,10 @@ export class Whiteboard {
       },
     );
 
-  /** Of the steps that a dragged slider asks for, only the latest is simulated. */
+  /**
+   * Shows the board after the given step. If several calls are queued, as when the slider is
+   * dragged, only the latest step is simulated.
+   */
   readonly showStep = (step: number): void => {
     this.wantedStep = step;
     this.ask((view) =>
@@ -280,12 +327,13 @@ export class Whiteboard {
     else this.open('opening', { notice: { kind: 'opening' } });
   };
 
-  /** Call after the worker has failed to show a first board. */
+  /** Tries again to show the initial board, after the worker has failed to load it. */
   readonly retry = (): void => (this.receiving ? this.receive(this.receiving) : this.resume());
 
   private receive(run: Run): void {
     const isHeld = protocolSourcesIn(run).length > 0 && !this.storage.find(run)?.item;
-    // The board that stands in for a held one must not count as the end of receiving it.
+    // Clear `receiving` while opening the placeholder board. Otherwise showing the placeholder
+    // would mark the link as handled.
     this.receiving = null;
     if (isHeld && !this.state.view) this.resume();
     this.receiving = run;
@@ -316,7 +364,7 @@ export class Whiteboard {
     );
   }
 
-  private pushed(): readonly Earlier[] {
+  private pushed(): readonly UndoEntry[] {
     const { view, undoStack } = this.state;
     if (!view) return undoStack;
     const script = { ...scriptOf(view), savedRun: view.whole.run };
@@ -334,7 +382,11 @@ export class Whiteboard {
     this.queue = (this.queue ?? Promise.resolve()).then(job);
   }
 
-  /** The input is made when its turn comes, so that each of several quick presses builds on the one before. */
+  /**
+   * Queues a request to the worker, and stores the view that it returns. `inputOf` is called only
+   * when the request's turn comes, so that each of several quick clicks builds on the previous
+   * result.
+   */
   private ask(
     inputOf: (view: BoardView | null) => BoardInput | null,
     onView?: (view: BoardView) => Partial<BoardState>,
@@ -347,14 +399,14 @@ export class Whiteboard {
       try {
         const [view] = (await this.runner.collect('whiteboard', [withCode(input)])).flat();
         if (!view) return this.refuse(refusal);
-        const calm = {
+        const clearedUi = {
           choice: null,
           notice: null,
           pointedMessage: null,
           candidate: null,
           isSearchOpen: false,
         };
-        this.store.setState({ ...calm, ...onView?.(view), view });
+        this.store.setState({ ...clearedUi, ...onView?.(view), view });
         if (view.puzzle) this.storage.saveTry(view.puzzle, view.whole);
         else if (onView && input.source !== 'opening')
           this.storage.save(view.whole, view.memory, this.document);
@@ -367,7 +419,10 @@ export class Whiteboard {
     });
   }
 
-  /** The link has been shown or refused, or the user has gone on without it. The address may now follow the board. */
+  /**
+   * Marks a shared link as handled, because it was shown, was rejected, or the user has continued
+   * without it. From then on, the URL follows the board again.
+   */
   private finishReceiving(run: Run | null): void {
     const link = boardLinkOf(this.app.store);
     if (run === null || run !== this.receiving) return;
@@ -375,7 +430,10 @@ export class Whiteboard {
     if (link.getState().received === run) link.setState({ received: null });
   }
 
-  /** Where the first board cannot be shown, the opening one stands in, unless the worker itself has failed. */
+  /**
+   * Shows a notice about a failed request. If no board is shown yet, it opens the default board
+   * instead, unless the worker itself has failed.
+   */
   private refuse(notice: BoardNotice | null): void {
     this.store.setState({ notice, choice: null });
     if (!this.state.view && notice && notice.kind !== 'failed') this.open('opening', { notice });
@@ -385,7 +443,8 @@ export class Whiteboard {
 function withOptions(action: BoardAction, state: BoardState): BoardAction {
   if (action.kind === 'deliver' && state.holdsReplies) return { ...action, holdsReply: true };
   if (action.kind !== 'cut' || !state.sparesClients || state.view?.puzzle) return action;
-  // A cut that leaves all replicas on one side can only be meant to isolate a client, so it must not spare the clients.
+  // Apply `sparesClients` only if the partition separates some replicas. With all replicas on one
+  // side, its only purpose can be to isolate a client.
   const replicas = state.view?.diagram.lanes.filter(({ kind }) => kind === 'replica') ?? [];
   const sides = new Set(replicas.map(({ id }) => action.side.includes(id)));
   return sides.size === 2 ? { ...action, sparesClients: true } : action;

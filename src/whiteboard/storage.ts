@@ -1,4 +1,8 @@
-/** Keeps the user's board in My work, as a run file. A board that was only opened, as from a link, stays in this tab. */
+/**
+ * Saves and restores whiteboards. A board that the user has changed is saved in "My work" as a run
+ * file. A board that was only opened, for example from a link, is kept in this tab's session
+ * storage.
+ */
 import { orNull } from '../app/my-work/library.ts';
 import { resumedItem, setResumed } from '../app/my-work/resume.ts';
 import { openText, runFileText } from '../app/persistence/documents.ts';
@@ -21,7 +25,10 @@ export function boardRunIn(text: string): Run | null {
   return opened && opened.ok && isBoardRun(opened.link.run) ? opened.link.run : null;
 }
 
-/** Boards from earlier releases have no memory. A damaged one is left out, so that the board itself still opens. */
+/**
+ * Validates a stored `BoardMemory`. Returns undefined if it is missing, as in boards from earlier
+ * releases, or if it is damaged. The board itself can then still be opened.
+ */
 export function memoryIn(stored: unknown): BoardMemory | undefined {
   const isWhole = orNull(() => {
     const { requests, orders } = stored as BoardMemory;
@@ -42,7 +49,7 @@ export function memoryIn(stored: unknown): BoardMemory | undefined {
 interface StoredBoard {
   readonly run: Run;
   readonly memory: BoardMemory | undefined;
-  /** Set if it is the user's own. */
+  /** The board's item in "My work". It is present only if the board is the user's own. */
   readonly item?: WorkItem;
 }
 
@@ -53,20 +60,23 @@ export class BoardStorage {
     this.app = app;
   }
 
-  /** The board that this tab showed last, or else the user's own. */
+  /** Returns the board that this tab last opened, or otherwise the user's own latest board. */
   last(): StoredBoard | null {
     if (this.app.store.getState().embedded) return null;
     return this.opened() ?? this.own();
   }
 
-  /** The stored board that has this very run, as after a reload. */
+  /** Finds the stored board that has exactly this run, as happens when the page is reloaded. */
   find(run: Run): StoredBoard | undefined {
     return [this.own(), this.opened()]
       .filter((stored) => stored !== null)
       .find((stored) => isSameRun(stored.run, run));
   }
 
-  /** Without a document, the board is not the user's own. */
+  /**
+   * Saves the board to `document` in "My work". If `document` is null, the board is not the user's
+   * own and is saved only in this tab.
+   */
   save(whole: TimedRun, memory: BoardMemory, document: WorkDocument | null): void {
     const { store, storage, tabStorage } = this.app;
     if (store.getState().embedded) return;
@@ -79,7 +89,7 @@ export class BoardStorage {
     setResumed(storage, 'board', document.id());
   }
 
-  /** A try at a puzzle stays in this tab, so that it outlasts a reload. */
+  /** Saves an attempt at a puzzle in this tab's session storage, so that it survives a reload. */
   saveTry(puzzle: string, whole: TimedRun): void {
     writeRunText(this.app.tabStorage, boardFileText(whole), tryKey(puzzle));
   }

@@ -1,4 +1,7 @@
-/** The buttons that complete a choice. Each has a place across the lanes, counted in lanes. */
+/**
+ * The buttons that complete an action that the user has started, for example by picking the replica
+ * for a request. Each button has a position across the diagram's lanes, measured in lanes.
+ */
 import type { CSSProperties } from 'react';
 import { useEffect, useRef } from 'react';
 import { actionsFor, cutsBetweenReplicas } from './choice.ts';
@@ -44,7 +47,11 @@ function targetsOf(context: BoardContext, choice: Choice): Target[] {
   }));
 }
 
-/** With `placeOf`, each covers its lane. The first takes the focus, and the control that had it gets it back. */
+/**
+ * Renders the buttons that complete `choice`. If `placeOf` is given, each button is laid over its
+ * lane of the diagram. The first button takes the focus, and the previously focused control gets
+ * the focus back when the buttons disappear.
+ */
 export function Targets(props: {
   readonly choice: Choice;
   readonly placeOf?: (lane: number) => CSSProperties;

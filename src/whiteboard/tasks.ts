@@ -2,6 +2,9 @@ import { searchBoard, searchHistory } from './model.ts';
 import type { TaskTable } from '../engine/internal.ts';
 import { createBoardViewer } from './model/viewer.ts';
 
-/** The whiteboard's tasks, for one worker. `whiteboard` resumes that worker's last board. */
+/**
+ * Creates the whiteboard's background tasks for one worker. The `whiteboard` task caches its last
+ * board, so each worker needs its own instance.
+ */
 export const createWhiteboardTasks = () =>
   ({ searchBoard, searchHistory, whiteboard: createBoardViewer() }) satisfies TaskTable;

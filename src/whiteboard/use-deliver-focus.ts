@@ -1,6 +1,7 @@
 /**
- * Passes the focus from a Deliver button that a key has pressed to another Deliver button. The page's general rule would
- * choose the nearest control, which is often a Drop button, and a second Enter would then lose a message.
+ * Moves the focus to another Deliver button after the user has activated a Deliver button with the
+ * keyboard and it has disappeared. By default the page would focus the nearest control. That is
+ * often a Drop button, so pressing Enter again would drop a message.
  */
 import { useLayoutEffect, useRef } from 'react';
 import type { MouseEvent } from 'react';
@@ -9,7 +10,10 @@ const buttonsIn = (list: Element): HTMLElement[] => [
   ...list.querySelectorAll<HTMLElement>('[data-delivers]'),
 ];
 
-/** Prefers a new message, then the next one, and then the last. If only blocked ones are left, the page takes the focus. */
+/**
+ * Focuses the Deliver button of a new message if there is any, otherwise the next button in the
+ * list, otherwise the last. If only blocked messages are left, it focuses the page itself.
+ */
 function focusAnother(list: Element, before: readonly HTMLElement[], position: number): void {
   const buttons = buttonsIn(list);
   const next =
@@ -19,10 +23,14 @@ function focusAnother(list: Element, before: readonly HTMLElement[], position: n
     list.closest('main')?.focus({ preventScroll: true });
 }
 
-/** For a message's row. The returned function is called with each press of its Deliver button. */
+/**
+ * A hook for a message's row. Call the returned function whenever the row's Deliver button is
+ * activated.
+ */
 export function useDeliverFocus(): (press: MouseEvent<HTMLElement>) => void {
   const passOn = useRef<() => void>(null);
-  // The rows that replace this one are in the page only after React has finished its update.
+  // Move the focus in a microtask after this row unmounts, because the rows that replace it are in
+  // the DOM only once React has finished its update.
   useLayoutEffect(() => () => queueMicrotask(() => passOn.current?.()), []);
   return ({ currentTarget: button, detail: clicks }) => {
     const list = button.closest('.board-message')?.parentElement;

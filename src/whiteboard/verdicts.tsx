@@ -1,4 +1,7 @@
-/** The two verdicts, as CAP has two sides. */
+/**
+ * Shows the whiteboard's two verdicts, one for each side of the CAP trade-off: consistency and
+ * availability.
+ */
 import type { BoardRequest, BoardViolation } from './model.ts';
 import { MODEL_TERMS } from '../ui/consistency/text/terms.ts';
 import { list } from '../ui/text/format.ts';
@@ -13,9 +16,8 @@ import { LadderLink } from './ladder-link.tsx';
 function violationText(context: BoardContext, violation: BoardViolation): string {
   const { view, text, nameOf } = context;
   const { kind, key, isAppliedTwice } = violation;
-  const [blamed, other] = [violation.blame, violation.other].map((id) =>
-    view.verdicts.requests.find((request) => request.id === id),
-  );
+  const blamed = view.verdicts.requests.find(({ id }) => id === violation.blame);
+  const other = view.verdicts.requests.find(({ id }) => id === violation.other);
   const own = { name: nameOf(blamed!.client), value: valueText(context, key, blamed!.read) };
   const sentences = text.violation;
   if (isAppliedTwice) return sentences.twice(own);

@@ -100,7 +100,8 @@ export function explainHistory(
   { operations: members, edges, blame, fine }: Witness,
   operations: readonly RecordedOperation[],
 ): Explanation {
-  const [first, second] = [blame, members.find((at) => at !== blame)].map((at) => operations[at!]);
+  const first = operations[blame];
+  const second = operations[members.find((at) => at !== blame)!];
   const isRefused =
     members.length === 2 && edges.length === 0 && isFailedWriteOf(second!, first!.answered);
   const flaw = isRefused ? 'refused' : null;

@@ -53,7 +53,8 @@ function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
 export const scheduled = (
   from: Micros,
   interventions: readonly TimedLessonIntervention[] = [],
-): Intervention[] => interventions.map(({ after, ...intervention }) => ({ ...intervention, at: from + after + 1 }));
+): Intervention[] =>
+  interventions.map(({ after, ...intervention }) => ({ ...intervention, at: from + after + 1 }));
 
 function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPart {
   if (step.bet) return 'bet';

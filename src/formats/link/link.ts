@@ -176,7 +176,8 @@ export function encodeLink(
     branches: branches.value,
     compare: compare.value,
     // The index of the displayed key is stored plus one, so that 0 can mean the default key.
-    shown: 1 + focusableKeys(link.run).findIndex((candidate) => isSameRunPart(candidate, link.shown)),
+    shown:
+      1 + focusableKeys(link.run).findIndex((candidate) => isSameRunPart(candidate, link.shown)),
     language: link.language === null ? 0 : LINK_LANGUAGES.indexOf(link.language) + 1,
     lesson: packLesson(link.lesson),
     lock: LOCKS.indexOf(link.lock),

@@ -80,7 +80,10 @@ const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORE
  * Replaces `#` comments and non-standard whitespace with blanks, preserving offsets. `tooDeepOffset` is the offset at
  * which the text nests too deeply for the parser, or null.
  */
-function blankIgnoredText(text: string): { readonly text: string; readonly tooDeepOffset: number | null } {
+function blankIgnoredText(text: string): {
+  readonly text: string;
+  readonly tooDeepOffset: number | null;
+} {
   const parts: string[] = [];
   let done = 0;
   let depth = 0;

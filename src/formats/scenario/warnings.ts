@@ -185,7 +185,10 @@ function leastFields(latency: LatencySpec, path: string): readonly (readonly [st
   }
 }
 
-function deadlineTooShort({ clients, crowd, hosts }: Scenario, minLatency: MinLatency): ScenarioWarning[] {
+function deadlineTooShort(
+  { clients, crowd, hosts }: Scenario,
+  minLatency: MinLatency,
+): ScenarioWarning[] {
   const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
   const warn = (
     path: string,
@@ -239,7 +242,13 @@ function guessIntendedTime(given: Micros, duration: Micros): ScenarioWarning['pa
 
 const tooShort = ({ duration }: Scenario): ScenarioWarning[] =>
   duration < SOON
-    ? [{ kind: 'too-short', path: 'duration', parameters: guessIntendedTime(duration, LIMITS.duration) }]
+    ? [
+        {
+          kind: 'too-short',
+          path: 'duration',
+          parameters: guessIntendedTime(duration, LIMITS.duration),
+        },
+      ]
     : [];
 
 /**

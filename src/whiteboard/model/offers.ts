@@ -44,7 +44,10 @@ export interface BoardOffers {
   readonly isFull: boolean;
 }
 
-function offeredRequests({ history }: Simulation, reserved: readonly ClientRequest[]): ClientRequest[] {
+function offeredRequests(
+  { history }: Simulation,
+  reserved: readonly ClientRequest[],
+): ClientRequest[] {
   const writes = (['x', 'y'] as const).map((key): ClientRequest => {
     const written = [
       ...history.map(({ op }) => (op.key === key && op.f === 'write' && op.data) || 0),

@@ -34,7 +34,8 @@ export function puzzleAllows(
 ): boolean {
   const used = (kind: BoardAction['kind']): boolean => earlier.some((other) => other.kind === kind);
   if (action.kind === 'request') {
-    const isOwn = (other: BoardAction) => other.kind === 'request' && other.client === action.client;
+    const isOwn = (other: BoardAction) =>
+      other.kind === 'request' && other.client === action.client;
     return isAlike(action, requests.filter(isOwn)[earlier.filter(isOwn).length]);
   }
   if (action.kind === 'crash') return allows !== undefined && !used('crash');

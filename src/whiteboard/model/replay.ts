@@ -73,7 +73,11 @@ export function replayActions(
 }
 
 /** Returns the first replica that received the request that `client` made in step `index`. */
-function firstReplicaToReceive({ steps }: Board, index: number, client: string): string | undefined {
+function firstReplicaToReceive(
+  { steps }: Board,
+  index: number,
+  client: string,
+): string | undefined {
   const operation =
     steps
       .slice(0, index + 1)

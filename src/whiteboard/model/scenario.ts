@@ -1,4 +1,7 @@
-/** A whiteboard's settings as a scenario, and back. */
+/**
+ * Converts a whiteboard's settings into a scenario that the simulator can run, and recovers the
+ * settings from such a scenario.
+ */
 import { SECOND } from '../../engine/model.ts';
 import type { Micros } from '../../engine/model.ts';
 import type { DynamoScenarioSettings } from '../../engine/protocol/dynamo/settings-schema.ts';
@@ -18,18 +21,25 @@ import {
 } from './settings.ts';
 import type { BoardMode, BoardSettings, StartingLog } from './settings.ts';
 
+/** The id of the only service in a whiteboard's scenario. */
 export const SERVICE = 'main';
 /**
- * A step begins at a multiple of `STEP`. Each reply in it has a millisecond of its own, since that is the unit of
- * Paxos's ballots and of a user's clock.
+ * The simulated duration of one step, in microseconds. Every step begins at a multiple of this
+ * duration.
  */
 export const STEP: Micros = 4000;
+/**
+ * The time between the replies within one step, in microseconds. Each reply gets its own
+ * millisecond, because that is the resolution of Paxos's ballots and of the clock that a
+ * user-written protocol sees.
+ */
 export const SUBSTEP: Micros = 1000;
 const LATENCY = { kind: 'constant', micros: 10 } as const;
 
 /**
- * All steps together take less than `RECENTLY`, and a timer takes longer. So what a protocol makes of its clock depends
- * only on the timers that the user fires, and never on the number of steps between them.
+ * The shortest timeout on a board, in microseconds. It is longer than the maximum number of steps
+ * takes in total. A protocol's time-based decisions therefore depend only on which timers the user
+ * fires, and never on the number of steps in between.
  */
 export const RECENTLY: Micros = SECOND;
 const TIMEOUT: Micros = 2 * SECOND;
@@ -55,7 +65,10 @@ function raftWith(settings: BoardSettings, own: RaftScenarioSettings): Protocol 
   };
 }
 
-/** A replica that was added after the logs were typed begins with an empty one. */
+/**
+ * Returns the Raft settings that start each replica with the log that the user typed for it. A
+ * replica that was added afterwards starts with an empty log.
+ */
 function typedStart(settings: BoardSettings): RaftScenarioSettings {
   const ids = replicaIdsOf(settings);
   const start = ids.map((id, at) => {
@@ -122,9 +135,14 @@ const PROTOCOLS: Readonly<Record<BoardMode, (settings: BoardSettings) => Protoco
 };
 
 /**
- * Adds the rules that make a board's actions and settings do what their names say. A heartbeat suspects nobody, a
- * timestamp from the clock alone is forgotten at a restart, as in Cassandra, and CheckQuorum makes a follower that hears
- * its leader refuse to vote, as in etcd. Boards that were saved by earlier releases lack these fields.
+ * Adds the protocol options that make a board's actions and settings behave as their labels
+ * suggest:
+ * - Firing a heartbeat does not mark any peer as suspected.
+ * - A timestamp that comes only from the clock is forgotten at a restart, as in Cassandra.
+ * - With CheckQuorum, a follower that has recently heard from its leader refuses to vote, as in
+ *   etcd.
+ *
+ * Boards that were saved by earlier releases lack these options.
  */
 export function withBoardRules(service: ServiceSettings): ServiceSettings {
   const { raft, dynamo, write } = service;
@@ -134,7 +152,10 @@ export function withBoardRules(service: ServiceSettings): ServiceSettings {
   return { ...service, dynamo: { suspectByTimer: true, ...stamps, ...dynamo } };
 }
 
-/** Every lane is a site, with a link of its own to each other, so that any two groups of lanes can be cut apart. */
+/**
+ * Builds the scenario for a board. Every client and replica has its own site, with a direct link to
+ * every other site, so that any two groups can be partitioned.
+ */
 function boardScenario(settings: BoardSettings): Scenario {
   const lanes = boardLanes(settings);
   const replicas = replicaIdsOf(settings);
@@ -148,7 +169,7 @@ function boardScenario(settings: BoardSettings): Scenario {
     detectionDelay: 0,
     transport: 'datagram',
     manualFrom: BOARD_START,
-    // The sites are close together, so that light could cross a link within its latency.
+    // Place the sites close together, so that the tiny latencies are not faster than light.
     sites: lanes.map((id, at) => ({
       id,
       lon: (72_850 + at) / 1000,
@@ -188,15 +209,18 @@ export const emptyRun = (settings: BoardSettings): Run => ({
   engineRevision: ENGINE_REVISION,
 });
 
-/** The time at which a board's last step ends. */
+/** Returns the simulated time at which a board's last step ends. */
 export const endOfBoard = ({ interventions }: Run): Micros =>
   STEP * (Math.floor(Math.max(0, ...interventions.map(({ at }) => at)) / STEP) + 1) - 1;
 
-/** The number of a board's steps that have begun by `time`. */
+/** Returns the number of a board's steps that have begun by `time`. */
 export const stepsUntil = ({ interventions }: Run, time: Micros): number =>
   new Set(interventions.flatMap(({ at }) => (at <= time ? Math.floor(at / STEP) : []))).size;
 
-/** The settings that a board's scenario was made from. Null if its lanes, links or keys are not a board's. */
+/**
+ * Recovers the settings from which a board's scenario was built. Returns null if the scenario's
+ * hosts, clients, links or keys do not match those of a board.
+ */
 export function settingsOf(scenario: Scenario): BoardSettings | null {
   const service = scenario.services[SERVICE];
   if (!service) return null;

@@ -1,14 +1,20 @@
-/** What the user can set on a whiteboard, and the lanes that follow from it. */
+/**
+ * The settings of a whiteboard, and the clients and replicas that they imply. Each client or
+ * replica is drawn as one "lane" of the diagram.
+ */
 
-/** `primary` is a primary with asynchronous followers, and `custom` a user's protocol. */
+/**
+ * The protocol that a board runs. `cp` is Raft, `ap` and `tunable` are Dynamo-style, `primary` is a
+ * primary with asynchronous followers, and `custom` is a user-written protocol.
+ */
 export type BoardMode = 'cp' | 'ap' | 'tunable' | 'primary' | 'custom';
 
-/** What a Raft server has on its disk when the board begins. */
+/** The persistent state with which a Raft server starts. */
 export interface StartingLog {
   readonly term: number;
-  /** The id of the replica that it has voted for in that term. */
+  /** The id of the replica that the server has voted for in `term`. */
   readonly votedFor?: string;
-  /** The term of each entry, from index 1. */
+  /** The term of each log entry, starting at index 1. */
   readonly log: readonly number[];
 }
 
@@ -16,27 +22,37 @@ export interface BoardSettings {
   readonly mode: BoardMode;
   readonly replicas: number;
   readonly clients: number;
-  /** R and W. */
+  /** R, the number of replicas that must answer a read. */
   readonly read: number;
+  /** W, the number of replicas that must acknowledge a write. */
   readonly write: number;
   /** N, the number of replicas that store a key. Null means all. */
   readonly replicationFactor: number | null;
-  /** Paxos for every request, in place of R and W. */
+  /** Whether every request uses Paxos instead of the R and W quorums. */
   readonly serial: boolean;
   readonly sloppyQuorum: boolean;
   readonly readRepair: 'off' | 'async' | 'blocking';
   /**
-   * Who serves a read under Raft. `read-index`: the leader, after confirming its majority. `follower`: the replica
-   * asked, after the leader has confirmed. `leader`: the leader, without confirming. `local`: the replica asked, at once.
+   * The way in which Raft serves reads:
+   * - `read-index`: the leader answers, after confirming that it still has a majority.
+   * - `follower`: the contacted replica answers, after the leader has confirmed its majority.
+   * - `leader`: the leader answers without confirming its majority.
+   * - `local`: the contacted replica answers immediately.
    */
   readonly reads: 'read-index' | 'follower' | 'leader' | 'local';
-  /** By replica. If there are any, all servers begin as followers, and no opening election is held. */
+  /**
+   * The initial Raft state of each replica. If the list is not empty, all servers start as
+   * followers, and no initial election is held.
+   */
   readonly logs: readonly StartingLog[];
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   /** Whether a request that is sent again takes effect only once. */
   readonly deduplication: boolean;
-  /** Whether a timestamp is raised above those that the coordinator knows, or comes from its clock alone. */
+  /**
+   * If true, a coordinator raises a write's timestamp above all timestamps that it knows. If false,
+   * it uses only its clock.
+   */
   readonly raisedTimestamps: boolean;
   readonly hintedHandoff: boolean;
   /** The code of the user's protocol. */
@@ -65,14 +81,17 @@ export const DEFAULT_BOARD_SETTINGS: BoardSettings = {
 
 export const BOARD_LIMITS = {
   steps: 200,
-  /** The messages that one "Deliver all" delivers. */
+  /** The maximum number of messages that one click on "Deliver all" delivers. */
   deliveries: 50,
   minReplicas: 2,
   maxReplicas: 7,
   maxClients: 4,
 } as const;
 
-/** Every key is a number. Their names say what the board offers for each. */
+/**
+ * The keys that a board has, with their initial values. Every value is a number: `x` and `y` are
+ * written, `counter` is incremented, and `wallet` is paid from.
+ */
 export const BOARD_KEYS = { x: 0, y: 0, counter: 0, wallet: 500 } as const;
 /** The keys that are not money. */
 export const PLAIN_BOARD_KEYS = ['x', 'y', 'counter'];
@@ -83,12 +102,18 @@ export const CLIENTS = ['asha', 'ravi', 'meera', 'kabir'];
 export const replicaIdsOf = ({ replicas }: BoardSettings): string[] => REPLICAS.slice(0, replicas);
 export const clientIdsOf = ({ clients }: BoardSettings): string[] => CLIENTS.slice(0, clients);
 
-/** The ids of all clients and replicas in the order of the drawing: the first client, the replicas, the other clients. */
+/**
+ * Returns the ids of all clients and replicas in the order in which they are drawn: the first
+ * client, the replicas, and then the other clients.
+ */
 export const boardLanes = (settings: BoardSettings): string[] =>
   clientIdsOf(settings).toSpliced(1, 0, ...replicaIdsOf(settings));
 
 interface ModeTraits {
-  /** True if each client coordinates its own requests, on a host that has its id and stores nothing. */
+  /**
+   * True if each client coordinates its own requests. It then runs on its own host, which has the
+   * client's id and stores no data.
+   */
   readonly clientsCoordinate?: true;
   readonly promotes?: true;
   readonly settings: (settings: BoardSettings) => readonly (keyof BoardSettings)[];
@@ -99,7 +124,8 @@ const VERSIONS = ['raisedTimestamps', 'deduplication'] as const;
 
 export const MODE_TRAITS: Readonly<Record<BoardMode, ModeTraits>> = {
   cp: {
-    // A service has one injected bug at most, and reads that are not confirmed are one.
+    // Deduplication cannot be turned off when the leader reads without confirming. Both are
+    // implemented as injected bugs, and a service can have only one.
     settings: ({ reads, logs }) => [
       ...(logs.length > 0 ? (['logs'] as const) : []),
       'reads',
@@ -122,7 +148,10 @@ export const MODE_TRAITS: Readonly<Record<BoardMode, ModeTraits>> = {
   custom: { settings: () => ['source'] },
 };
 
-/** The settings that have an effect beside these. The others are kept for when they have one again. */
+/**
+ * Returns the names of the settings that have an effect in the current configuration. The other
+ * settings keep their values, in case they become relevant again.
+ */
 export const boardSettingsInUse = (settings: BoardSettings): readonly (keyof BoardSettings)[] => [
   'mode',
   'replicas',
@@ -133,7 +162,7 @@ export const boardSettingsInUse = (settings: BoardSettings): readonly (keyof Boa
 const clamp = (value: number, min: number, max: number): number =>
   Math.min(max, Math.max(min, Math.round(value) || min));
 
-/** Fills in the defaults, and brings each number into its range. */
+/** Fills in the defaults for missing settings, and clamps each number to its valid range. */
 export function completeSettings(given: Partial<BoardSettings>): BoardSettings {
   const settings = { ...DEFAULT_BOARD_SETTINGS, ...given };
   const replicas = clamp(settings.replicas, BOARD_LIMITS.minReplicas, BOARD_LIMITS.maxReplicas);

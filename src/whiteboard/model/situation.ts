@@ -1,4 +1,7 @@
-/** Reads from a board's simulation who is up, who can reach whom, and which requests are open. */
+/**
+ * Queries on a whiteboard's simulation: which replicas are up, which hosts can reach each other,
+ * and which requests are still open.
+ */
 import type { OperationRecord } from '../../engine/history/history.ts';
 import type { ReplicaView } from '../../engine/kernel/ports.ts';
 import { clientOf, ordinalOf } from '../../engine/model.ts';
@@ -6,7 +9,7 @@ import type { OperationId } from '../../engine/model.ts';
 import type { MessageName } from '../../engine/scenario/types.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 
-/** A request by its client and its number among that client's. */
+/** Identifies a request by its client and its index among that client's requests. */
 export type RequestName = NonNullable<MessageName['serves']>;
 
 export const requestNameOf = ({ scenario }: Simulation, id: OperationId): RequestName => ({
@@ -24,8 +27,9 @@ export const cutFibres = ({ scenario, cuts }: Simulation) =>
   scenario.fibres.filter((_, at) => cuts[at]! >= 0);
 
 /**
- * The pairs of replicas that a cut separates while it spares the clients. Such a cut blocks these pairs and leaves the
- * fibres whole, because messages would otherwise be routed around it, through a client's site.
+ * Returns the pairs of replicas that are separated by a partition that affects only replicas. Such
+ * a partition blocks these pairs instead of cutting network links, because messages would otherwise
+ * be routed around the cut through a client's site.
  */
 export function blockedPairs({ run }: Simulation): readonly [string, string][] {
   const latest = run.interventions.findLast(({ kind }) => kind === 'block' || kind === 'unblock');
@@ -38,10 +42,10 @@ export const hasCut = (simulation: Simulation): boolean =>
 export const isBlocked = (simulation: Simulation, from: string, to: string): boolean =>
   blockedPairs(simulation).some((pair) => pair[0] === from && pair[1] === to);
 
-export const areCutApart = (simulation: Simulation, one: string, other: string): boolean =>
+export const areCutApart = (simulation: Simulation, first: string, second: string): boolean =>
   cutFibres(simulation).some(
-    ({ a, b }) => (a === one && b === other) || (a === other && b === one),
-  ) || isBlocked(simulation, one, other);
+    ({ a, b }) => (a === first && b === second) || (a === second && b === first),
+  ) || isBlocked(simulation, first, second);
 
 export const requestsOf = (simulation: Simulation, client: string): readonly OperationRecord[] =>
   simulation.operations.ofClient(simulation.scenario.clients.findIndex(({ id }) => id === client));
@@ -52,7 +56,7 @@ export const openRequestOf = (
 ): OperationRecord | undefined =>
   requestsOf(simulation, client).find(({ outcome }) => outcome === null);
 
-/** The host that the client last sent a request to. */
+/** Returns the host to which the client last sent a request. */
 export function hostAskedBy({ run, scenario }: Simulation, client: string): string {
   const move = run.interventions.findLast(
     (intervention) => intervention.kind === 'move' && intervention.client === client,

@@ -7,12 +7,15 @@ import { SERVICE } from './scenario.ts';
 import { replicaOn, requestNameOf } from './situation.ts';
 import type { RequestName } from './situation.ts';
 
-/** Unlike the kernel's name, this holds no id or time, which another setting would change. */
+/**
+ * Identifies a timer in a way that survives a change of settings. Unlike the simulator's own name
+ * for the timer, it contains no operation id or time.
+ */
 export interface TimerName {
   readonly timer: string;
-  /** The request that the timer watches. */
+  /** The request that the timer belongs to, if any. */
   readonly serves?: RequestName;
-  /** The replica that the timer `suspect` watches. */
+  /** For a `suspect` timer, the replica whose failure it detects. */
   readonly peer?: string;
 }
 
@@ -23,7 +26,8 @@ export interface RunningTimer {
 }
 
 export function timerNameOf(simulation: Simulation, kernelName: string): TimerName {
-  // The kernel's name for a user's timer ends in the time at which it was set.
+  // For a user-written protocol, strip the suffix of the simulator's timer name, which is the time
+  // at which the timer was set.
   if (runsUserCode(simulation.scenario.services[SERVICE]!.mode))
     return { timer: kernelName.replace(/\/\d+$/, '') };
   const [, peer] = /^suspect:(\d+)$/.exec(kernelName) ?? [];
@@ -34,7 +38,10 @@ export function timerNameOf(simulation: Simulation, kernelName: string): TimerNa
     : { timer: kernelName };
 }
 
-/** Leaves out the timers that would do nothing, and those that are due after the run's end. */
+/**
+ * Returns the timers that the user can fire on a host. Timers that would do nothing, or that are
+ * due after the end of the run, are left out.
+ */
 export function runningTimers(simulation: Simulation, host: string): readonly RunningTimer[] {
   const replica = replicaOn(simulation, host) as Replica | undefined;
   if (!replica?.state) return [];
@@ -46,7 +53,8 @@ export function runningTimers(simulation: Simulation, host: string): readonly Ru
     const deadline = simulation.timer(slot, kernelName)?.deadline ?? Infinity;
     if (deadline >= simulation.scenario.duration || isIdle(kernelName)) return [];
     const name = timerNameOf(simulation, kernelName);
-    // A client's own host stores nothing, so suspecting it changes nothing.
+    // Skip a timer that would suspect a client's own host. That host stores nothing, so suspecting
+    // it has no effect.
     const watchesClient = simulation.scenario.clients.some(({ id }) => id === name.peer);
     return watchesClient ? [] : { name, kernelName, deadline };
   });

@@ -1,4 +1,10 @@
-/** A whiteboard's two verdicts, as plain data. */
+/**
+ * Computes a whiteboard's two verdicts as plain data: whether its history is consistent, and how
+ * many of its requests were answered.
+ *
+ * For each open request it also finds out what the request is waiting for, by trying "Deliver all"
+ * on a copy of the board.
+ */
 import { explainViolation } from '../../engine/checker/contradiction.ts';
 import type { Explained } from '../../engine/checker/contradiction.ts';
 import type { SessionViolation, Violation } from '../../engine/checker/verdict.ts';
@@ -16,12 +22,15 @@ import { replicaIdsOf } from './settings.ts';
 import { areCutApart, hostAskedBy, isBlocked, isUp, replicaOn } from './situation.ts';
 
 /**
- * What is known about a request that is still open. Only `messages` says what can happen next, and it has been tried.
- * The others state a fact, because a timeout, a retry or a promotion may still get the request an answer.
- * - `messages`: "Deliver all" answers it.
- * - `cut`: a cut leaves too few replicas on its client's side.
- * - `crash`: its replica is down, or too many are.
- * - `stalled`: none of these.
+ * The reason why a request is still open:
+ * - `messages`: it only needs its messages delivered. This has been verified by simulating "Deliver
+ *   all".
+ * - `cut`: a partition leaves too few replicas on its client's side.
+ * - `crash`: its replica is down, or too many replicas are down.
+ * - `stalled`: none of the above.
+ *
+ * The last three describe the current state and predict nothing, because a timeout, a retry or a
+ * promotion may still get the request an answer.
  */
 type RequestWait = 'messages' | 'cut' | 'crash' | 'stalled';
 
@@ -29,42 +38,60 @@ export interface BoardRequest {
   readonly id: OperationId;
   readonly client: string;
   readonly op: Operation;
-  /** Null while it is open. */
+  /** How the request ended, or null while it is open. */
   readonly outcome: Outcome | null;
   readonly why: Why | null;
-  /** What it read, and what it left. */
+  /** The value that the request read, if any. */
   readonly read: number | null;
+  /** The value that the request wrote, if any. */
   readonly wrote: number | null;
   readonly wait: RequestWait | null;
-  /** The replicas that are across the cut, for the wait `cut`, or down, for `crash`. */
+  /**
+   * The replicas that the request cannot reach: those across the partition if `wait` is `cut`, or
+   * those that are down if it is `crash`.
+   */
   readonly outOfReach: readonly string[];
 }
 
 export interface BoardViolation
   extends Explained, Pick<Violation, 'kind' | 'key' | 'blame' | 'wrongValue'> {
-  /** The request to set against the blamed one: one that had ended before it began, preferably the client's own, or, in a fork, the other update. */
+  /**
+   * The request that conflicts with the blamed request. For two updates of the same version, it is
+   * the other update. Otherwise it is a request that ended before the blamed request began,
+   * preferably from the same client.
+   */
   readonly other: OperationId | null;
-  /** `other`, if the proof is that the blamed request began after it. The verdict and the diagram both cite this one. */
+  /**
+   * Equal to `other` if the proof of the violation is that the blamed request began after `other`
+   * ended, and otherwise null. Both the verdict and the diagram cite this request.
+   */
   readonly beganAfter: OperationId | null;
-  /** True if the blamed update read its own result, because it was sent again and took effect again. */
+  /** True if the blamed update read its own result, because it was resent and applied twice. */
   readonly isAppliedTwice: boolean;
 }
 
 export interface BoardVerdicts {
   readonly requests: readonly BoardRequest[];
   readonly consistency: {
-    /** Of the answers so far. While requests are open, true means only that nothing is wrong yet. */
+    /**
+     * Whether the results so far are linearizable. While requests are open, true means only that
+     * nothing has gone wrong yet.
+     */
     readonly isLinearizable: boolean;
     readonly open: number;
-    /** The latest violation. `blamed` has every request whose answer was wrong. */
+    /** The latest violation, or null if there is none. */
     readonly violation: BoardViolation | null;
+    /** The ids of all requests that returned a wrong result. */
     readonly blamed: readonly OperationId[];
-    /** A session guarantee that its request broke. */
+    /** The session guarantee that the latest violation also breaks, if any. */
     readonly session: SessionViolation | null;
     /** Confirmed writes that no replica's value includes any more, whether or not a client has noticed. */
     readonly lostWrites: readonly LostWrite[];
   };
-  /** An answer is `ok` or `declined`. `unanswered` counts the requests that were refused, timed out or given up. */
+  /**
+   * Counts of the requests. A request is `answered` if its outcome is `ok` or `declined`, and
+   * `unanswered` if it was refused, timed out or was given up.
+   */
   readonly availability: {
     readonly asked: number;
     readonly answered: number;
@@ -72,7 +99,7 @@ export interface BoardVerdicts {
   };
 }
 
-/** True if the hosts that are up among `hosts` are enough to serve the request. */
+/** Returns whether the live hosts among `hosts` are enough to serve the request. */
 function haveQuorum(
   simulation: Simulation,
   hosts: readonly string[],
@@ -84,7 +111,8 @@ function haveQuorum(
   const abilities = simulation.abilities(SERVICE, op.key, live);
   const replicas = live.map((host) => replicaOn(simulation, host)!);
   if (!abilities) return formsMajority(replicas, op.key);
-  // The abilities are in the order of the service's hosts, as `live` is.
+  // `abilities` and `live` are both in the order of the service's hosts, so the same index works
+  // for both.
   const { read, write } = abilities[live.indexOf(asked)]!;
   return (read || op.f === 'write') && (write || op.f === 'read');
 }
@@ -92,7 +120,11 @@ function haveQuorum(
 const isAnswered = ({ outcome }: OperationRecord): boolean =>
   outcome === 'ok' || outcome === 'declined';
 
-/** The simulation after "Deliver all". If a user's code throws on the way, that press leaves the board as it is. */
+/**
+ * Returns the simulation as it would be after "Deliver all". If the user's protocol throws an
+ * error, it returns the current simulation, because the real "Deliver all" would also leave the
+ * board unchanged.
+ */
 function afterDeliveries(board: Board): Simulation {
   try {
     return withDeliveries(board, ({ simulation }) =>
@@ -106,11 +138,12 @@ function afterDeliveries(board: Board): Simulation {
 
 type Wait = Pick<BoardRequest, 'wait' | 'outOfReach'>;
 
-/** For a request that "Deliver all" does not answer. */
+/** Finds out why a request would remain unanswered even after "Deliver all". */
 function obstacleOf({ settings, simulation }: Board, op: Operation, client: string): Wait {
   const asked = hostAskedBy(simulation, client);
   const hosts = simulation.scenario.hosts.map((host) => host.id);
-  // A cut that spares the clients separates only the replica that was asked from the others.
+  // Find the hosts that the request can reach. If a partition affects only replicas, that depends
+  // on the contacted replica and not on the client.
   const near = hosts.filter(
     (host) => !areCutApart(simulation, client, host) && !isBlocked(simulation, asked, host),
   );
@@ -122,13 +155,19 @@ function obstacleOf({ settings, simulation }: Board, op: Operation, client: stri
   return { wait: outOfReach.length === 0 ? 'stalled' : isCut ? 'cut' : 'crash', outOfReach };
 }
 
-/** The client's own earlier request that knew the version which the blamed one missed. */
+/**
+ * Returns the id of the same client's earlier request that wrote or read the version which the
+ * blamed request missed.
+ */
 const ownEvidence = ({ history }: Simulation, { client, blame, expected }: SessionViolation) =>
   history.findLast(
-    (one) => one.client === client && one.id < blame && [one.id, one.seen?.id].includes(expected),
+    (record) =>
+      record.client === client &&
+      record.id < blame &&
+      [record.id, record.seen?.id].includes(expected),
   )?.id;
 
-function explained(
+function toBoardViolation(
   simulation: Simulation,
   violation: Violation,
   session: SessionViolation | undefined,
@@ -189,7 +228,7 @@ export function boardVerdicts(board: Board): BoardVerdicts {
     consistency: {
       isLinearizable: !latest,
       open: count(null),
-      violation: latest ? explained(simulation, latest, session) : null,
+      violation: latest ? toBoardViolation(simulation, latest, session) : null,
       blamed: [...new Set(violations.map(({ blame }) => blame))],
       session: session ?? null,
       lostWrites: wronglyLost(measures, simulation),

@@ -1,4 +1,11 @@
-/** Changes a whiteboard, and describes it for the page, which keeps only its settings and actions. */
+/**
+ * The worker task behind the whiteboard's page. It applies a change to a board, and returns a
+ * `BoardView` with everything that the page draws.
+ *
+ * The page does not hold a simulation. It keeps only the board's settings and actions, and sends
+ * them with every request. The task rebuilds the board from them, and reuses the previous board for
+ * the steps that have not changed.
+ */
 import { PUZZLES } from '../puzzles/index.ts';
 import type { PuzzleId } from '../puzzles/index.ts';
 import { BOARD_START, diagramOf, replayOf } from '../../engine/internal.ts';
@@ -31,15 +38,21 @@ import type { RaftServer } from './raft/logs.ts';
 import type { ReplayedBoard } from './replay.ts';
 import type { WaitingMessage } from './messages.ts';
 
-/** All that a board follows from. Missing settings are the textbook's. */
+/** The data from which a board can be rebuilt. Missing settings take their defaults. */
 export interface BoardScript {
   readonly settings: Partial<BoardSettings>;
   readonly actions: readonly BoardAction[];
   readonly labels?: BoardLabels | undefined;
   readonly memory?: BoardMemory | undefined;
-  /** The run of these actions. It is opened instead if they depend on the rules of an earlier release. */
+  /**
+   * The run that was saved for these actions. It is opened instead of replaying them if they depend
+   * on the behaviour of an earlier release.
+   */
   readonly savedRun?: Run | undefined;
-  /** It limits the offers. A board that breaks its rules is shown as a free one. */
+  /**
+   * The puzzle that is being played, which restricts the available actions. A board that breaks the
+   * puzzle's rules is shown as an ordinary board.
+   */
   readonly puzzle?: PuzzleId | undefined;
 }
 
@@ -48,7 +61,10 @@ export type BoardSource =
   | (Pick<BoardScript, 'puzzle' | 'memory'> & { readonly run: Run })
   | 'opening';
 
-/** An action is inserted after the step on show. A setting applies to all steps. */
+/**
+ * A change to a board. An action is inserted after the step that is currently shown. A change of
+ * settings applies to all steps.
+ */
 export type BoardChange =
   | { readonly kind: 'act'; readonly action: BoardAction }
   | { readonly kind: 'deliver-all' }
@@ -56,37 +72,46 @@ export type BoardChange =
 
 export interface BoardInput {
   readonly source: BoardSource;
-  /** The number of steps to show. By default, all. */
+  /** The number of steps to show. The default is all of them. */
   readonly step?: number | undefined;
   readonly change?: BoardChange | undefined;
-  /** Names the user's protocol, so that the worker loads its sandbox. */
+  /** The user's protocol, if the board runs one. Its presence makes the worker load the sandbox. */
   readonly custom?: { readonly source: string } | undefined;
 }
 
-/** `settings`, `actions`, `requests` and `whole` are of all steps, and the rest of the first `step` ones. */
+/**
+ * Everything that the page needs to draw a board. `settings`, `actions`, `requests` and `whole`
+ * cover all steps. The other fields describe the board after its first `step` steps.
+ */
 export interface BoardView extends BoardScript {
   readonly settings: BoardSettings;
   readonly labels: BoardLabels;
   readonly memory: BoardMemory;
-  /** The requests that a search tries: the board's, and those that it remembers. */
+  /**
+   * The requests that a search would try: those on the board, and those that an earlier search or
+   * change of settings has removed from it.
+   */
   readonly requests: readonly ActionOf<'request'>[];
   readonly whole: TimedRun;
   readonly step: number;
   readonly offers: BoardOffers;
   readonly verdicts: BoardVerdicts;
-  /** The requests as the checkers see them. */
+  /** The history of operations, in the form that the consistency checkers use. */
   readonly records: Simulation['history'];
   readonly diagram: Diagram;
-  /** Empty unless the mode is CP. */
+  /** The state of each Raft server. The list is empty unless the mode is CP. */
   readonly servers: readonly RaftServer[];
-  /** The message that the last step on show delivered or dropped. */
+  /** The message that was delivered or dropped in the currently shown step, if any. */
   readonly lastMessage: WaitingMessage | null;
-  /** The number of actions that were left out, and how many of those because the board was full. */
+  /** The number of actions that were left out in the replay. */
   readonly skipped: number;
+  /** The number of skipped actions that were left out because the board reached its step limit. */
   readonly overflow: number;
-  /** True if a change of mode has brought back that mode's own order. */
+  /**
+   * True if a change of mode has restored the message order that the user had earlier in that mode.
+   */
   readonly isResumed: boolean;
-  /** The number of steps that solved the puzzle, if those on show do. */
+  /** The number of steps that solved the puzzle, or null if the steps shown do not solve it. */
   readonly solvedAfter: number | null;
 }
 
@@ -96,8 +121,12 @@ interface Shown extends ReplayedBoard {
   readonly isResumed?: boolean;
 }
 
-/** In a puzzle an action replaces the later steps, since with them it might break the rules. */
-function changed(start: Shown, change: BoardChange, isPuzzle: boolean): Shown | null {
+/**
+ * Applies a change at the shown step, and replays the later steps after it. Returns null if the
+ * change is not possible. In a puzzle the later steps are discarded instead, since they might then
+ * break the rules.
+ */
+function applyChange(start: Shown, change: BoardChange, isPuzzle: boolean): Shown | null {
   const { board: whole, step, memory } = start;
   if (change.kind === 'set')
     return { ...changeRemembering(whole, memory, change.changes), step: Infinity };
@@ -105,9 +134,12 @@ function changed(start: Shown, change: BoardChange, isPuzzle: boolean): Shown | 
   const later = isPuzzle ? [] : actionsOn(whole).slice(step);
   const result = change.kind === 'act' ? applyAction(shown, change.action) : deliverAll(shown);
   if (!result.ok) return null;
-  // A message that is now delivered sooner has moved, and is not skipped.
+  // Remove later steps whose message has just been delivered or dropped. Those steps have only
+  // moved, so they must not be counted as skipped.
   const made = actionsOn(result.board).slice(step);
-  const rest = later.filter((one) => !('message' in one && made.some((own) => isAlike(own, one))));
+  const rest = later.filter(
+    (laterAction) => !('message' in laterAction && made.some((own) => isAlike(own, laterAction))),
+  );
   const replayed = replayActions(result.board, rest, shown);
   const action = change.kind === 'act' ? change.action : null;
   return {
@@ -117,8 +149,11 @@ function changed(start: Shown, change: BoardChange, isPuzzle: boolean): Shown | 
   };
 }
 
-/** Draws every message, except the questions that wait although their request has ended. */
-function drawn(
+/**
+ * Builds the board's space-time diagram. It includes every message, except undelivered queries and
+ * replies whose request has already ended.
+ */
+function buildDiagram(
   { simulation, run, settings }: Board,
   { messages }: BoardOffers,
   recordings: Map<string, unknown>,
@@ -147,10 +182,11 @@ function drawn(
 }
 
 /**
- * The engine's diagram marks a blocked pair of hosts as a fault on the receiver's lane. A board draws it as a cut
- * between the replicas' lanes instead.
+ * Redraws partitions that affect only replicas. The engine's diagram shows each blocked pair of
+ * hosts as a fault on the receiver's lane; this replaces those faults with a partition line between
+ * the replicas' lanes.
  */
-function withSparingCuts(diagram: Diagram, { steps }: Board): Diagram {
+function withReplicaOnlyPartitions(diagram: Diagram, { steps }: Board): Diagram {
   const replicas = diagram.lanes.flatMap(({ id, kind }, lane) =>
     kind === 'replica' ? { id, lane } : [],
   );
@@ -176,7 +212,10 @@ function withSparingCuts(diagram: Diagram, { steps }: Board): Diagram {
   };
 }
 
-/** Keeps only the "began after" line that the verdict cites, so that the board shows one proof. */
+/**
+ * Keeps only the "began after" line that the verdict cites, so that the diagram shows a single
+ * proof.
+ */
 function withProof(diagram: Diagram, { consistency: { violation } }: BoardVerdicts): Diagram {
   const requests = diagram.requests.map((request) => ({
     ...request,
@@ -206,11 +245,18 @@ function labelsIn(source: BoardSource): BoardLabels {
   return 'run' in source ? labelsOfRun(source.run) : tidyLabels(source.labels ?? {});
 }
 
-/** The task yields nothing if the change is not possible. It resumes its last board, as far as the steps are the same. */
+/**
+ * Creates the task that builds a `BoardView`. The task returns a list with one view, or an empty
+ * list if the change is not possible. It caches its last board, and reuses the steps that the next
+ * input shares with that board.
+ */
 export function createBoardViewer() {
   let last: Board | undefined;
   let lastDrawn: Simulation | undefined;
-  /** A step that follows the one drawn last only adds to these. */
+  /**
+   * The recordings from which the diagram is built. They are kept when the new board is one step
+   * after the last drawn board, so that only that step has to be added.
+   */
   const recordings = new Map<string, unknown>();
   function boardFrom(source: BoardSource): ReplayedBoard | null {
     if (source === 'opening') return { board: openingBoard(), skipped: 0, overflow: 0 };
@@ -219,7 +265,8 @@ export function createBoardViewer() {
     return replayed.skipped > 0 && source.savedRun ? boardOf(source.savedRun) : replayed;
   }
   function boardFromScript({ settings, actions }: BoardScript): ReplayedBoard {
-    // A board that is cleared starts afresh, since the last one may have had an earlier release's scenario.
+    // Start from scratch if the settings have changed or the board was cleared. A cleared board
+    // must not reuse the last board, whose scenario may come from an earlier release.
     if (!last || actions.length === 0 || !isAlike(last.settings, settings))
       return replayActions(emptyBoard(settings), actions);
     const known = actionsOn(last);
@@ -232,13 +279,14 @@ export function createBoardViewer() {
     if (!opened) return [];
     const { puzzle, memory = NO_MEMORY } = source === 'opening' ? {} : source;
     const start: Shown = { ...opened, step, memory };
-    const result = change ? changed(start, change, Boolean(puzzle)) : start;
+    const result = change ? applyChange(start, change, Boolean(puzzle)) : start;
     if (!result) return [];
     const board = (last = result.board);
     const shown = boardAt(board, result.step);
     const requests = rememberedRequests(board, result.memory);
     const isPuzzle = puzzle !== undefined && !puzzleFoul(PUZZLES[puzzle], board);
-    // A puzzle fixes its values, and an action in it replaces the later steps.
+    // Reserve the values that are already in use, so that a new write gets a fresh value. A puzzle
+    // needs no such reservation, because its values are fixed and its later steps are discarded.
     const labels = labelsIn(source);
     const made = requests.map(({ request }) => request);
     const offers = boardOffers(shown, isPuzzle ? [] : [...made, ...writesOfWords(labels, made)]);
@@ -258,7 +306,10 @@ export function createBoardViewer() {
         offers,
         verdicts,
         records: shown.simulation.history,
-        diagram: withProof(withSparingCuts(drawn(shown, offers, recordings, key), shown), verdicts),
+        diagram: withProof(
+          withReplicaOnlyPartitions(buildDiagram(shown, offers, recordings, key), shown),
+          verdicts,
+        ),
         servers: raftServers(shown),
         lastMessage: lastMessageOf(shown),
         skipped: result.skipped,

@@ -1,4 +1,7 @@
-/** The whiteboard's puzzles, easiest first. Addresses and stored marks hold their ids. */
+/**
+ * The whiteboard's puzzles, easiest first. Their ids appear in URLs and in saved progress, so they
+ * must not change.
+ */
 import type { ClientRequest } from '../../engine/scenario/types.ts';
 import type { Puzzle } from '../model/puzzle.ts';
 import { PAY, read, write } from './requests.ts';

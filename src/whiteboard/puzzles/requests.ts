@@ -1,4 +1,4 @@
-/** The requests that the whiteboard offers first. */
+/** Shorthands for the standard requests on a whiteboard, used to define puzzles and lessons. */
 import type { ClientRequest } from '../../engine/scenario/types.ts';
 
 const change = (key: string, kind: 'set' | 'add' | 'pay', amount: number): ClientRequest => ({

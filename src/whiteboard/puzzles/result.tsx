@@ -1,4 +1,7 @@
-/** How a try at a puzzle has ended, and the answer to "It cannot be done". */
+/**
+ * Shows the result of an attempt at a puzzle, and the response when the learner claims "It cannot
+ * be done".
+ */
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { hasPanel } from '../../app/state/panels.ts';
@@ -37,7 +40,7 @@ function Outcome(props: {
   );
 }
 
-function Onward({ id, text }: Props) {
+function NextPuzzleButton({ id, text }: Props) {
   const { board } = useBoard();
   const next = PUZZLE_IDS[PUZZLE_IDS.indexOf(id) + 1];
   return (
@@ -50,7 +53,8 @@ function Onward({ id, text }: Props) {
 function Solved({ id, text, steps }: Props & { readonly steps: number }) {
   const { actions, storage } = useShell().app;
   const { detail } = useConsistency();
-  // Somebody else's solution, from a link, has nothing to undo.
+  // Count the puzzle as solved only if the learner made the moves. A solution that was opened from
+  // somebody else's link has an empty undo stack.
   const isOwn = useBoardState(({ undoStack }) => undoStack.length > 0);
   useEffect(() => {
     if (isOwn) markSolved(storage, id);
@@ -61,7 +65,7 @@ function Solved({ id, text, steps }: Props & { readonly steps: number }) {
       headline={`✓ ${text.solved({ steps, par: PUZZLES[id].par! })}`}
       detail={`${detail} ${text.puzzles[id].why}`}
     >
-      <Onward id={id} text={text} />
+      <NextPuzzleButton id={id} text={text} />
       {hasPanel('share') && (
         <LinkButton onClick={() => actions.openPanel('share')}>{text.share}</LinkButton>
       )}
@@ -69,8 +73,11 @@ function Solved({ id, text, steps }: Props & { readonly steps: number }) {
   );
 }
 
-/** Runs the search, so that the learner's claim is checked and not just agreed with. */
-function Exhausted({ id, text }: Props) {
+/**
+ * Responds to the claim that a puzzle is impossible. It runs the exhaustive search, so that the
+ * claim is really verified.
+ */
+function ImpossibilityCheck({ id, text }: Props) {
   const { storage } = useShell().app;
   const { view, text: boardText } = useBoard();
   const { run } = view.whole;
@@ -91,7 +98,7 @@ function Exhausted({ id, text }: Props) {
   if (states === 'failed')
     return (
       <Outcome headline={boardText.search.failed}>
-        <GoOn text={text} />
+        <ContinueButton text={text} />
       </Outcome>
     );
   return (
@@ -100,12 +107,12 @@ function Exhausted({ id, text }: Props) {
       headline={`✓ ${text.impossible}`}
       detail={`${text.exhausted({ states })} ${text.puzzles[id].why}`}
     >
-      <Onward id={id} text={text} />
+      <NextPuzzleButton id={id} text={text} />
     </Outcome>
   );
 }
 
-function GoOn({ text }: Pick<Props, 'text'>) {
+function ContinueButton({ text }: Pick<Props, 'text'>) {
   const { board } = useBoard();
   return (
     <Button {...TAKES_FOCUS} onClick={() => board.showSearch(false)}>
@@ -114,7 +121,10 @@ function GoOn({ text }: Pick<Props, 'text'>) {
   );
 }
 
-/** The children stand in its place while the try goes on. */
+/**
+ * Shows the result of the learner's attempt at a puzzle. While the attempt is still in progress, it
+ * renders `children` instead.
+ */
 export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: ReactNode }) {
   const { id, children } = props;
   const { board, view } = useBoard();
@@ -124,14 +134,15 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
   const { par } = PUZZLES[id];
   const { hint } = text.puzzles[id];
   if (view.solvedAfter !== null) return <Solved id={id} text={text} steps={view.solvedAfter} />;
-  if (isClaimed && par === null) return <Exhausted id={id} text={text} />;
+  if (isClaimed && par === null) return <ImpossibilityCheck id={id} text={text} />;
   if (isClaimed && par !== null)
     return (
       <Outcome headline={text.possible({ par })} detail={hint}>
-        <GoOn text={text} />
+        <ContinueButton text={text} />
       </Outcome>
     );
-  // Once every read is answered, a write that is still open cannot make one stale.
+  // The attempt is over when no requests are left to send and all have been answered. If the puzzle
+  // has reads, open writes are ignored, because they cannot make an answered read stale.
   const hasReads = view.verdicts.requests.some(({ op }) => op.f === 'read');
   const isOver =
     view.verdicts.requests.every(({ op, outcome }) => outcome || (hasReads && op.f !== 'read')) &&

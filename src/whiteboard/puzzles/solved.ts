@@ -1,7 +1,10 @@
 import { readMark, writeMark } from '../../app/persistence/marks.ts';
 import type { Storage } from '../../app/state/storage.ts';
 
-/** The course reads the same mark for its optional items. */
+/**
+ * Returns the storage key that marks a puzzle as solved. The course reads the same key to track its
+ * optional items.
+ */
 const markOf = (puzzle: string): string => `finished-puzzle-${puzzle}`;
 
 export const isSolved = (storage: Storage, puzzle: string): boolean =>

@@ -1,4 +1,7 @@
-/** A puzzle's task, in the side column, and on a small screen the buttons of its requests. */
+/**
+ * The description of a puzzle in the side column, and the buttons for its requests on a small
+ * screen.
+ */
 import { returnToPageBefore } from '../../app/state/origin.ts';
 import { PUZZLES, PUZZLE_IDS } from './index.ts';
 import type { PuzzleId } from './index.ts';
@@ -50,7 +53,10 @@ export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
   );
 }
 
-/** Each client keeps its button, so that none moves under the finger. */
+/**
+ * Renders one request button per client. A button is disabled instead of removed when its client
+ * has no request left, so that the buttons do not shift under the user's finger.
+ */
 export function PuzzleRequests({ id }: { readonly id: PuzzleId }) {
   const { board, view, nameOf } = useBoard();
   const asks = useLazy(loadPuzzleText)?.asks;

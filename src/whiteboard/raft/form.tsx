@@ -1,4 +1,4 @@
-/** The dialog in which the user types the servers' logs. */
+/** The dialog in which the user types the initial logs of the Raft servers. */
 import { useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button, LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useMessages } from '../../ui/kit/context.ts';
@@ -21,7 +21,10 @@ const FIGURE_7 = `(L) 1 1 1 4 4 5 5 6 6 6 term=8
 (e) 1 1 1 4 4 4 4
 (f) 1 1 1 2 2 2 3 3 3 3 3`;
 
-/** The text that was typed last, so that a mistake in it can be corrected after the board has shown it. */
+/**
+ * The text that the user last typed, for each whiteboard. It is kept after the dialog closes, so
+ * that the user can reopen it and correct a mistake.
+ */
 const drafts = new WeakMap<object, string>();
 
 function problemText({ raft }: BoardMessages, problem: LogsProblem): string {

@@ -1,4 +1,7 @@
-/** The servers' logs below the diagram. A press on a server's name shows who would vote for it. */
+/**
+ * Draws the Raft servers' logs below the whiteboard's diagram. Clicking a server's name shows which
+ * servers would vote for it.
+ */
 import type { CSSProperties } from 'react';
 import { CellKey, FLAG, termLook, widthFor } from '../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../ui/log-grid/log-grid.tsx';
@@ -11,10 +14,14 @@ import type { BoardEntry, RaftServer } from '../model/raft/logs.ts';
 import { COMMANDS, entryId } from '../model/labels.ts';
 import './raft.css';
 
-/** In em: the width that an entry takes if there is room, and that of the mark for entries that are left out. */
+/** The preferred width of a log entry, in em. */
 const ENTRY_WIDTH = 2.4;
+/** The width of the marker that replaces hidden older entries, in em. */
 const GAP_WIDTH = 1;
-/** The most columns. A long board would otherwise draw hundreds of cells at each press. */
+/**
+ * The maximum number of log columns. Without this limit, a long board would render hundreds of
+ * cells after every click.
+ */
 const MAX_COLUMNS = 24;
 
 function cellOf(context: BoardContext, entry: BoardEntry, index: number): GridCell {
@@ -36,7 +43,10 @@ function cellOf(context: BoardContext, entry: BoardEntry, index: number): GridCe
 
 const sum = (widths: readonly number[]): number => widths.reduce((all, width) => all + width, 0);
 
-/** Fits the latest entries into `availableWidth` em. The commands give way first, and then the oldest entries. */
+/**
+ * Fits the latest entries into `availableWidth` em. If space is short, it first hides the entries'
+ * commands, and then the oldest entries.
+ */
 function fittedColumns(logs: readonly (readonly GridCell[])[], availableWidth: number) {
   const length = Math.max(1, ...logs.map((log) => log.length));
   const indexes = Array.from({ length }, (_, at) => at + 1).slice(-MAX_COLUMNS);
@@ -157,7 +167,10 @@ function Grid() {
   );
 }
 
-/** A slide has the logs only if they or the votes are its subject. */
+/**
+ * Shows the Raft logs if the board has any. A slide includes them only if the board is about the
+ * logs or an election.
+ */
 export function Logs() {
   const { view, isSlide } = useBoard();
   const candidate = useBoardState((state) => state.candidate);

@@ -1,4 +1,7 @@
-/** What the board says about Raft's elections: who leads, who could, and who would vote for a server. */
+/**
+ * Describes Raft's elections on the whiteboard: who is the leader, who could win an election, and
+ * who would vote for a given server.
+ */
 import { announced } from '../../ui/kit/announced.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useMessages } from '../../ui/kit/context.ts';
@@ -17,8 +20,8 @@ const isAboutElection = ({ servers, settings, actions }: BoardView): boolean =>
     actions.some((action) => action.kind === 'timeout' && action.timer === 'election'));
 
 /**
- * A vote or a vote request can still be in flight after an election has ended, so it counts only while its server is a
- * candidate.
+ * Returns whether an election is in progress. A vote or a vote request can still be in flight after
+ * its election has ended, so it counts only while its candidate still has that role.
  */
 const isElectionRunning = ({ servers, offers }: BoardView): boolean =>
   offers.messages.some(({ purpose, from, to, blockedBy }) => {
@@ -37,7 +40,11 @@ const namesOf = ({ nameOf, text }: BoardContext, servers: readonly RaftServer[])
 
 type Reason = keyof BoardMessages['raft']['reasons'];
 
-/** The protocol has decided the vote. This only picks the half of the election restriction that applied. */
+/**
+ * Returns the explanation to show for a vote. The protocol has already decided the vote; this only
+ * determines whether the last term or the log length was decisive under Raft's election
+ * restriction.
+ */
 function reasonFor(vote: Vote, voter: RaftServer, candidate: RaftServer): Reason {
   const hasSameTerm = lastTermOf(voter) === lastTermOf(candidate);
   if (vote === 'granted') return hasSameTerm ? 'notLonger' : 'olderTerm';
@@ -135,7 +142,11 @@ function Leadership() {
   );
 }
 
-/** A board without requests has nothing for the checkers to judge, so the election stands in place of their verdicts. */
+/**
+ * Shows the board's verdicts, or the votes for the selected candidate. If the board is about an
+ * election and has no requests to check, it shows the state of the election instead of the
+ * verdicts.
+ */
 export function Outcome() {
   const { view, isCompact } = useBoard();
   const candidate = useBoardState((state) => state.candidate);

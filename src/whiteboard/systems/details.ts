@@ -1,4 +1,8 @@
-/** Words the conditions of a system's "yes", and the basis of its "no". The page and `explore` both use it. */
+/**
+ * Builds the text that explains whether a system could produce a typed history: the conditions
+ * attached to a "yes", or the reason for a "no". Both the web page and the `explore` command use
+ * it.
+ */
 import { operationText } from '../../tools/model.ts';
 import type { TextbookHistory } from '../../tools/model.ts';
 import type { SystemProgress } from '../model/history/search.ts';

@@ -1,7 +1,10 @@
 /**
- * Fits a typed history to a board. Processes become clients, keys become the board's keys, and each value of a key
- * becomes a number, with 0 for the initial one. Labels carry the typed names and words. Equal values get the same
- * number, so a read may have seen any of the writes of its value.
+ * Translates a history that the user typed into the terms of a whiteboard, so that the search can
+ * look for a run that reproduces it.
+ *
+ * Processes become clients, keys become the board's keys, and each value of a key becomes a number,
+ * with 0 for the initial value. The original names and values are kept as the board's labels. Equal
+ * values get the same number, so a read may have seen any of the writes of its value.
  */
 import { initialValueOf, keysOf, precedes, valueOf } from '../../tools/model.ts';
 import type { TextbookHistory } from '../../tools/model.ts';
@@ -9,7 +12,10 @@ import type { BoardLabels } from '../model/labels.ts';
 import { BOARD_LIMITS, CLIENTS, PLAIN_BOARD_KEYS } from '../model/settings.ts';
 import type { Target } from '../model/history/target.ts';
 
-/** The most clients and keys that a board has, and the most characters that a run stores in a label. */
+/**
+ * The limits that a history must meet to fit on a board: the number of processes, the number of
+ * keys, and the length of a name or value in characters.
+ */
 const FIT_LIMITS = {
   processes: BOARD_LIMITS.maxClients,
   keys: PLAIN_BOARD_KEYS.length,
@@ -26,15 +32,18 @@ type FittedHistory =
   | { readonly ok: true; readonly target: Target; readonly labels: BoardLabels }
   | { readonly ok: false; readonly misfit: Misfit };
 
-/** A key that the board has too keeps its name, and the others take the keys that are left. */
+/**
+ * Maps each typed key to one of the board's keys. A key with the same name as a board key keeps
+ * that name, and the other keys get the remaining board keys.
+ */
 function boardKeysFor(keys: readonly string[]): Map<string, string> {
   const free = PLAIN_BOARD_KEYS.filter((key) => !keys.includes(key));
   return new Map(keys.map((key) => [key, PLAIN_BOARD_KEYS.includes(key) ? key : free.shift()!]));
 }
 
 /**
- * A typed value that is a small integer is stored as that integer where possible, so the run is readable without
- * labels.
+ * Maps each value of a key to the number that represents it on the board. If all written values are
+ * small positive integers, they map to themselves, so that the run is readable without labels.
  */
 function numbersFor(history: TextbookHistory, key: string): Map<string | null, number> {
   const initial = initialValueOf(history, key).value;
@@ -49,7 +58,10 @@ function numbersFor(history: TextbookHistory, key: string): Map<string | null, n
   ]);
 }
 
-/** A blank label would be dropped, so a blank value keeps its quotes. */
+/**
+ * Returns the label for a value. A blank value is shown in quotes, because a blank label would be
+ * dropped.
+ */
 function wordFor(value: string | null): string {
   if (value === null) return 'NIL';
   return value.trim() === '' ? `"${value}"` : value;

@@ -1,4 +1,8 @@
-/** "Which system could answer like this?": a row for each system, whose "yes" opens its run on the board. */
+/**
+ * The section "Which system could answer like this?". It has one row per replication system, which
+ * says whether that system could produce the typed history. A row with "yes" has a button that
+ * opens such a run on the whiteboard.
+ */
 import { useId, useState } from 'react';
 import type { TextbookHistory } from '../../tools/model.ts';
 import { announced } from '../../ui/kit/announced.ts';
@@ -62,7 +66,8 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
     slowClock,
     openWrite,
   });
-  // If a read returns a value that nobody writes, no relaxation can make the history possible.
+  // Find the systems whose "no" a relaxation might change. That excludes a "no" due to a read of a
+  // value that is never written.
   const refusing = HISTORY_SYSTEMS.filter((system) => {
     const answer = answers[system];
     return answer?.kind === 'no' && answer.basis !== 'unwritten';

@@ -1,16 +1,21 @@
 /**
- * Asks a worker, one system after another, which of them could answer like a target.
+ * A hook that asks a worker, for one system after another, whether that system could produce the
+ * target history.
  *
- * A drag changes the history at every frame, but its target only when two operations change their order. So the search
- * is keyed by the target. It starts once that has rested for a moment, and earlier answers are shown again at once.
+ * Dragging a bar changes the history's text on every frame, but the target changes only when two
+ * operations change their order. So searches are keyed by the target. A search starts after a short
+ * debounce, and the answers for recent targets are cached and shown immediately.
  */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { HistorySystem, Relaxations, SystemProgress, Target } from '../model.ts';
 
-/** The systems with fast searches come first, so that they do not wait behind the slow searches for quorums. */
+/**
+ * The order in which the systems are searched. Fast searches come first, so that they do not wait
+ * behind the slow quorum searches.
+ */
 const SEARCH_ORDER: readonly HistorySystem[] = ['cp', 'ap', 'primary', 'quorum', 'read-repair'];
-const REST_MS = 150;
+const DEBOUNCE_MS = 150;
 const MAX_REMEMBERED = 50;
 
 type Answers = Readonly<Partial<Record<HistorySystem, SystemProgress>>>;
@@ -56,10 +61,11 @@ export function useSystemAnswers(target: Target, allows: Relaxations) {
     const timer = setTimeout(() => {
       isBusy = true;
       start(question, () => (isBusy = false));
-    }, REST_MS);
+    }, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
-      // An idle worker is kept, because starting one takes longer than most searches.
+      // Stop the worker only if it is busy. An idle worker is kept, because starting a worker takes
+      // longer than most searches.
       if (isBusy) runner.stop();
     };
   }, [runner, question, interruption]);

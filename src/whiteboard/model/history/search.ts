@@ -118,7 +118,9 @@ function attemptsFor(
   const writers = CLIENTS.filter((_, client) =>
     target[client]?.some(({ kind }) => kind === 'write'),
   );
-  const timestampingHosts = MODE_TRAITS[settings.mode].clientsCoordinate ? writers : replicaIdsOf(settings);
+  const timestampingHosts = MODE_TRAITS[settings.mode].clientsCoordinate
+    ? writers
+    : replicaIdsOf(settings);
   const clocks = [null, ...(allows.slowClock && usesClocks(system) ? timestampingHosts : [])];
   return [{ target, openWrite: null }, ...opened].flatMap((variant) =>
     clocks.map((slowClock) => ({ ...variant, slowClock })),

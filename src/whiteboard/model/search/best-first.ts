@@ -1,6 +1,9 @@
 /**
- * Visits each state once, always going on from the newest of the states that have come furthest. It reaches a deep goal
- * long before a breadth-first search would, but not by a shortest path. If there is no goal, it too visits every state.
+ * A best-first search of a state space. It always expands the state that has made the most
+ * progress, and among equals the most recently found. Each state is visited once.
+ *
+ * It reaches a deep goal much sooner than breadth-first search, but its path may not be the
+ * shortest. If there is no goal, it visits every state, as breadth-first search does.
  */
 import { COST_OF_PLAYING, MOST_BYTES, REPORT_EVERY } from './breadth-first.ts';
 import type { Finding, Question, Space } from './breadth-first.ts';
@@ -8,7 +11,7 @@ import { SeenStates } from './seen.ts';
 import type { SearchState } from './space.ts';
 
 export interface RankedQuestion<State> extends Omit<Question<State>, 'isFinal'> {
-  /** A state's progress towards the goal, as a small integer from 0. */
+  /** Returns a state's progress towards the goal, as a small non-negative integer. */
   readonly rankOf: (state: State) => number;
 }
 

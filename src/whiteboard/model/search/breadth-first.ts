@@ -1,4 +1,11 @@
-/** Visits each state once, by a shortest path. Of a state it keeps only its hash, its parent and the step between them. */
+/**
+ * A breadth-first search of a state space, which finds a shortest path to a goal. Each state is
+ * visited once.
+ *
+ * To save memory, the search does not store states. For each state it keeps only a hash, the index
+ * of its parent, and the step from that parent, and it recomputes the state when it is expanded.
+ * The search is a generator that yields its progress regularly, so the caller can cancel it.
+ */
 import { alongLineage } from './lineage.ts';
 import type { Path } from './paths.ts';
 import { SeenStates } from './seen.ts';
@@ -6,19 +13,25 @@ import type { SearchState } from './space.ts';
 
 export interface Coverage {
   readonly states: number;
-  /** Every story of up to this many steps has been tried, and none meets the goal. */
+  /** The depth that has been fully searched: no path of up to this many steps meets the goal. */
   readonly depth: number;
 }
 
+/** The ways in which a search can end without finding a goal. */
 export type Exhaustion =
-  /** No story of any length meets the goal. */
+  /** All states were visited, and no path of any length meets the goal. */
   | { readonly kind: 'none' }
   | { readonly kind: 'unfinished'; readonly limit: 'states' | 'steps' | 'memory' };
 
-/** What a search needs of a space of states. A step is a place in the list of successors. */
+/**
+ * The interface of a state space, as the search algorithms need it. A step is identified by its
+ * index in a state's list of successors.
+ */
 export interface Space<State> {
   readonly initial: State;
+  /** An estimate of the memory that the state space uses, in bytes. */
   readonly bytes: number;
+  /** The number of events that have been simulated so far. */
   readonly played: number;
   hashOf(state: State, half: 0 | 1): number;
   successors(state: State): readonly (State | null)[];
@@ -29,20 +42,32 @@ export type Finding = Exhaustion | { readonly kind: 'found'; readonly path: Path
 
 export interface Question<State = SearchState> {
   readonly isGoal: (state: State) => boolean;
-  /** True if no later state can be a goal where this one is not. */
+  /**
+   * Returns true if the state need not be expanded, because its successors cannot be goals unless
+   * the state itself is.
+   */
   readonly isFinal: (state: State) => boolean;
   readonly maxStates: number;
   readonly maxSteps: number;
 }
 
-/** For replicas, messages and transitions. The process takes several times as much, since the collector is lazy. */
+/**
+ * The memory limit for the cached replicas, messages and transitions, in bytes. The process uses
+ * several times as much, because garbage is collected lazily.
+ */
 export const MOST_BYTES = 20_000_000;
-/** An estimate of the time to play one event, as a number of states. */
+/** The estimated cost of simulating one event, relative to the cost of visiting one state. */
 export const COST_OF_PLAYING = 100;
-/** The number of states between two reports, which is about a tenth of a second. */
+/**
+ * The number of visited states between two progress reports. It corresponds to about a tenth of a
+ * second.
+ */
 export const REPORT_EVERY = 50_000;
 
-/** The states to expand, in the order in which they were found: two numbers for each. */
+/**
+ * The queue of states to expand, in the order in which they were found. Each state is stored as two
+ * integers: its parent's index, and the step from that parent.
+ */
 class Queue {
   length = 0;
   private numbers = new Int32Array(2 ** 10);

@@ -1,9 +1,13 @@
 /**
- * What the clients have asked and been told, as far as a checker can tell: each request's result, and which requests had
- * ended when it began. Equal histories are one object.
+ * Represents the client history within a search state. It records only what a consistency checker
+ * can observe: each request's result, and which requests had ended when it began. Histories are
+ * interned, so equal histories are the same object and have the same id.
  */
 
-/** A `note` is something that decides what the client does with its next answer, such as that it will be lost. */
+/**
+ * An event at a client: a request `began` or `ended`. A `note` records something that affects how
+ * the client handles its next reply, for example that the reply will be lost.
+ */
 export interface ClientEvent {
   readonly client: number;
   readonly kind: 'began' | 'ended' | 'note';

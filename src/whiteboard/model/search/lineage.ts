@@ -1,6 +1,8 @@
 /**
- * Computes a value for a node of a tree from its parent's. Neighbours in the search share most of their ancestors, so it
- * keeps the values along the latest node's. Keeping more would only fill the heap's old generation with garbage.
+ * Returns a function that computes a value for a tree node from the value of its parent. It caches
+ * only the values along the path from the root to the most recent node. That is effective because
+ * consecutive nodes in a search share most of their ancestors. A larger cache would only fill the
+ * heap's old generation with garbage.
  */
 export function alongLineage<Node, Value>(
   root: readonly [Node, Value],

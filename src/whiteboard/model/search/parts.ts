@@ -1,4 +1,14 @@
-/** The parts of a searched state: replicas and messages, reduced to what decides their future. Equal ones are one object. */
+/**
+ * Reduces replicas and messages to the canonical "parts" from which a search state is made.
+ *
+ * A replica or message is serialized to a string that contains only what can affect its future
+ * behaviour. Each protocol's `SearchView` decides which fields to omit, and timestamps are normally
+ * replaced by their rank. The strings are interned, so equivalent replicas or messages become the
+ * same object, and the search can merge states that consist of the same parts.
+ *
+ * Everything that can affect the future must be in the string. Otherwise the search would merge
+ * different states, and could miss a violation.
+ */
 import type { Flight } from '../../../engine/kernel/ports.ts';
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Replica } from '../../../engine/kernel/replica.ts';
@@ -20,13 +30,16 @@ const VIEWS: Readonly<Record<string, SearchView>> = {
   custom: customView,
 };
 
-/** The faults that a search may use, each once. */
+/** The kinds of fault that a search may inject. Each kind is injected at most once in a run. */
 export interface Allowances {
-  /** A message or an answer is lost. The client whose request it served may then send that again. */
+  /** Allows one message or reply to be lost. The affected client may then resend its request. */
   readonly loss?: boolean;
-  /** A replica crashes, and may restart. With a primary, a follower may then be promoted. */
+  /**
+   * Allows one replica to crash and restart. In primary-backup mode, a follower may then be
+   * promoted.
+   */
   readonly crash?: boolean;
-  /** A timer fires, or a client gives up. */
+  /** Allows one timer to fire, or one client to give up. */
   readonly timeout?: boolean;
 }
 
@@ -43,33 +56,41 @@ const partNumbered = (id: number): Part => ({
 
 export interface ReplicaPart extends Part {
   readonly isUp: boolean;
-  /** Equal for replicas that store the same. */
+  /** An id for the replica's stored data. Replicas that store the same data have the same id. */
   readonly holdings: number;
   readonly timeouts: readonly BoardAction[];
-  /** The numbers of the replies that it can still use. */
+  /** The ids of the replies that the replica is still waiting for. */
   readonly awaits: ReadonlySet<number>;
 }
 
 export interface MessagePart extends Part {
   readonly from: number;
   readonly to: number;
-  /** The client whose request it serves, or -1. */
+  /** The index of the client whose request the message belongs to, or -1 if there is none. */
   readonly client: number;
-  /** That request's number among those of its client. */
+  /** The index of that request among the requests of its client. */
   readonly ordinal: number;
-  /** It has no effect unless replica `awaitedBy` awaits this reply. Both are -1 if it may always have one. */
+  /**
+   * The id of the reply that this message carries or asks for. The message has an effect only while
+   * replica `awaitedBy` is waiting for that reply. Both fields are -1 if the message can always
+   * have an effect.
+   */
   readonly reply: number;
   readonly awaitedBy: number;
 }
 
 /**
- * The milliseconds of a path whose times its state holds, in order. A state names a time by its place in this list, so
- * that paths which differ only in when they did the same things meet. Naming a new time adds it.
+ * The times, in milliseconds and in order, that a state contains as timestamps. A state refers to a
+ * time by its index in this list, so paths that do the same things at different times lead to the
+ * same state. A time is appended when it is first referred to.
  */
 export type Ticks = number[];
 
 export class Parts {
-  /** The length of all texts so far, which is most of the memory that parts take. */
+  /**
+   * The total length of all interned strings, which accounts for most of the memory that the parts
+   * use.
+   */
   size = 0;
   private readonly allows: Allowances;
   private readonly isExact: boolean;
@@ -78,7 +99,10 @@ export class Parts {
   private readonly replicas = new Map<number, ReplicaPart>();
   private readonly messages = new Map<number, MessagePart>();
 
-  /** If `isExact`, times count as they are. */
+  /**
+   * Creates an empty table of parts. If `isExact` is true, times are compared by their exact values
+   * instead of by their order.
+   */
   constructor(protocol: string, allows: Allowances, isExact: boolean) {
     this.allows = allows;
     this.isExact = isExact;
@@ -102,7 +126,8 @@ export class Parts {
     );
     const known = this.replicas.get(id);
     if (known) return known;
-    // A log's entries decide which writes a failover loses.
+    // Compare log-based replicas by their whole state, because the log entries decide which writes
+    // a failover loses.
     const holdsVersions = state && protocol.agreesBy !== 'log';
     const part: ReplicaPart = {
       ...partNumbered(id),
@@ -124,7 +149,8 @@ export class Parts {
   message(simulation: Simulation, flight: Flight, ticks: Ticks): MessagePart {
     const { from, to, serves, payload, cause, index } = flight as Transit;
     const { timeout, loss } = this.allows;
-    // A timer's deadline is drawn from the cause of the message that sets it.
+    // When exact times matter, include the message's cause, because it seeds the random deadline of
+    // any timer that the message sets.
     const draws = this.isExact && timeout && [cause, index];
     const id = this.numberOf(this.context(simulation, ticks).text([from, to, payload, draws]));
     const known = this.messages.get(id);
@@ -143,7 +169,7 @@ export class Parts {
     return part;
   }
 
-  /** Numbers texts from 1. */
+  /** Returns a unique id for the string. Ids start at 1, and equal strings get the same id. */
   numberOf(text: string): number {
     const known = this.numbers.get(text);
     if (known) return known;
@@ -172,7 +198,8 @@ export class Parts {
     const context: ViewContext = {
       order,
       era: (time) => (isExact || time < 0 ? String(time) : Number(time >= RECENTLY)),
-      // Without quotes, a text that holds other texts does not grow by escaping them.
+      // Replace double quotes, so that a string that is nested in other strings does not grow
+      // through repeated escaping.
       text: (value) => (JSON.stringify(value, replacer) ?? '').replaceAll('"', "'"),
       mayTimeOut: allows.timeout === true,
       mayResend: allows.loss === true,

@@ -1,15 +1,24 @@
-/** A path through the search is a list of events, which the one simulator plays. */
+/**
+ * Defines a path of the whiteboard's search, which is a sequence of events, and plays such events
+ * on the real simulator.
+ */
 import type { Flight } from '../../../engine/kernel/ports.ts';
 import { beginStep, releaseReply } from '../actions.ts';
 import type { BoardAction, Stage } from '../actions.ts';
 import { nameAmong, waitingFlights } from '../messages.ts';
 
-/** A message goes by its place among those that wait. A `reply` belongs to the step of the delivery before it. */
+/**
+ * An event in the search. A message is identified by its index among the waiting messages. A
+ * `reply` is part of the same step as the delivery before it.
+ */
 export type SearchEvent =
   | { readonly kind: 'deliver' | 'drop' | 'reply'; readonly index: number }
   | { readonly kind: 'act'; readonly action: BoardAction };
 
-/** Null is the empty path. `ticks` counts the milliseconds along it whose times its state holds. */
+/**
+ * A sequence of events, as a linked list from the last event backwards. Null is the empty path.
+ * `ticks` is the number of distinct timestamps that states along the path have recorded.
+ */
 export type Path = {
   readonly before: Path;
   readonly event: SearchEvent;
@@ -25,7 +34,9 @@ export function eventsOf(path: Path): SearchEvent[] {
 export const flightOf = ({ simulation }: Stage, event: SearchEvent): Flight | undefined =>
   event.kind === 'act' ? undefined : waitingFlights(simulation)[event.index];
 
-/** Null for a reply, which is no step of its own. */
+/**
+ * Converts an event to a whiteboard action. Returns null for a reply, which is not a separate step.
+ */
 function actionOf({ simulation }: Stage, event: SearchEvent): BoardAction | null {
   if (event.kind === 'act') return event.action;
   if (event.kind === 'reply') return null;
@@ -33,7 +44,10 @@ function actionOf({ simulation }: Stage, event: SearchEvent): BoardAction | null
   return { kind: event.kind, message: nameAmong(simulation, flights, flights[event.index]!) };
 }
 
-/** Returns false, and changes nothing, if the event is not possible. */
+/**
+ * Plays the event on the simulation. If the event is not possible, it returns false and changes
+ * nothing.
+ */
 export function playEvent(stage: Stage, event: SearchEvent): boolean {
   const action = actionOf(stage, event);
   if (action) return beginStep(stage, action) !== null;
@@ -41,7 +55,10 @@ export function playEvent(stage: Stage, event: SearchEvent): boolean {
   return true;
 }
 
-/** The board's actions that play the path. It advances `stage`, but never by the last event, which may throw. */
+/**
+ * Converts a path to whiteboard actions. This plays the path on `stage`, except for the last event,
+ * which might throw an error from the user's code.
+ */
 export function actionsOf(stage: Stage, path: Path): BoardAction[] {
   const events = eventsOf(path);
   return events.flatMap((event, at) => {

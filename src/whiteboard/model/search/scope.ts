@@ -1,4 +1,7 @@
-/** Fits a search to a board: which of its requests can be made, which faults are allowed, and which cannot be tried. */
+/**
+ * Works out the scope of a search from a whiteboard: which of its requests can be made, which
+ * faults are allowed, and which of its faults the search cannot try.
+ */
 import type { ActionOf, BoardAction } from '../actions.ts';
 import { MODE_TRAITS, clientIdsOf, replicaIdsOf } from '../settings.ts';
 import type { BoardSettings } from '../settings.ts';
@@ -6,7 +9,10 @@ import type { Allowances } from './parts.ts';
 
 type Kind = BoardAction['kind'];
 
-/** The actions that use up an allowance, and those that only follow from one. */
+/**
+ * For each kind of fault that can be allowed, the actions that count as such a fault (`uses`), and
+ * the actions that can come only after such a fault (`follows`).
+ */
 const ALLOWED_ACTIONS: Record<keyof Allowances, { uses: Kind[]; follows: Kind[] }> = {
   loss: { uses: ['drop', 'lose-answer'], follows: ['resend'] },
   crash: { uses: ['crash'], follows: ['promote'] },
@@ -18,7 +24,10 @@ export const ALLOWANCES = ['loss', 'crash', 'timeout'] as const;
 const countOf = (actions: readonly BoardAction[], kinds: readonly Kind[]): number =>
   actions.filter(({ kind }) => kinds.includes(kind)).length;
 
-/** The faults that were asked for, and each kind that the actions contain. */
+/**
+ * Returns the kinds of fault that the search may use: those in `asked`, plus every kind that occurs
+ * in `actions`.
+ */
 export function allowancesFor(actions: readonly BoardAction[], asked: Allowances = {}): Allowances {
   const allowed = ALLOWANCES.filter((name) => {
     const { uses, follows } = ALLOWED_ACTIONS[name];
@@ -27,7 +36,10 @@ export function allowancesFor(actions: readonly BoardAction[], asked: Allowances
   return Object.fromEntries(allowed.map((name) => [name, true]));
 }
 
-/** The search sends a request again only once, after a loss, and to the replica that was asked. */
+/**
+ * Returns whether the actions contain a retry that the search would not try. The search resends a
+ * request only once, only after a loss, and only to the same replica.
+ */
 function hasOtherRetry(actions: readonly BoardAction[]): boolean {
   return actions.some((action, at) => {
     if (action.kind !== 'resend') return false;
@@ -40,7 +52,10 @@ function hasOtherRetry(actions: readonly BoardAction[]): boolean {
   });
 }
 
-/** The search promotes once, after a crash. */
+/**
+ * Returns whether the actions contain a promotion that the search would not try. The search
+ * promotes only once, and only after a crash.
+ */
 const hasOtherPromotion = (actions: readonly BoardAction[]): boolean =>
   actions.some(({ kind }, at) => {
     const earlier = actions.slice(0, at);
@@ -48,7 +63,10 @@ const hasOtherPromotion = (actions: readonly BoardAction[]): boolean =>
     return kind === 'promote' && !isFailover;
   });
 
-/** The search sets each clock once, before the first request. */
+/**
+ * Returns whether the actions contain a clock change that the search would not try. The search sets
+ * each clock only once, before the first request.
+ */
 const hasClockChange = (actions: readonly BoardAction[]): boolean =>
   actions.some(
     (action, at) =>
@@ -60,10 +78,16 @@ const hasClockChange = (actions: readonly BoardAction[]): boolean =>
         ),
   );
 
-/** A fault that a board may contain, but no search tries. An allowance's name stands for a second fault of its kind. */
+/**
+ * A kind of fault that a board can contain but that the search never tries. `loss`, `crash` and
+ * `timeout` here mean a second fault of that kind.
+ */
 export type UntriedFault = keyof Allowances | 'resend' | 'promote' | 'clock';
 
-/** A cut is never among them, because a message that waits for ever has the same effect. */
+/**
+ * Returns the kinds of fault in `actions` that the search cannot try. A partition is never listed,
+ * because the search gets the same effect by leaving messages undelivered.
+ */
 export const untriedFaults = (actions: readonly BoardAction[]): UntriedFault[] => [
   ...ALLOWANCES.filter((name) => countOf(actions, ALLOWED_ACTIONS[name].uses) > 1),
   ...(hasOtherRetry(actions) ? (['resend'] as const) : []),
@@ -71,7 +95,10 @@ export const untriedFaults = (actions: readonly BoardAction[]): UntriedFault[] =
   ...(hasClockChange(actions) ? (['clock'] as const) : []),
 ];
 
-/** Leaves out the requests of clients that the board no longer has. A replica that is gone is replaced by the last one. */
+/**
+ * Adapts requests to a board's current settings. Requests from clients that no longer exist are
+ * dropped, and a request to a replica that no longer exists goes to the last replica.
+ */
 export function requestsUnder(
   settings: BoardSettings,
   requests: readonly ActionOf<'request'>[],

@@ -1,4 +1,14 @@
-/** "Find a violation": a breadth-first search of the orders in which a board's requests and messages can happen. */
+/**
+ * Implements "Find a violation", a small model checker for the whiteboard.
+ *
+ * It keeps a board's settings, requests and clocks, and searches breadth-first through the orders
+ * in which the requests, their messages and the allowed faults can happen. The first run that meets
+ * the goal is therefore a shortest such run. space.ts defines the states and merges equivalent
+ * states. Goals are judged by the real consistency checkers, on a replay of the path.
+ *
+ * The result `none` is a claim that no order meets the goal. So it is reported only if every state
+ * was visited and the board has no fault that the search cannot try.
+ */
 import { ProtocolError } from '../../../engine/protocol/custom/problem.ts';
 import type { ProtocolProblem } from '../../../engine/protocol/custom/problem.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
@@ -19,29 +29,42 @@ import type { UntriedFault } from './scope.ts';
 import { StateSpace } from './space.ts';
 
 export interface BoardSearch {
-  /** A board's run. The search keeps its settings, its requests, its clocks and its kinds of fault. */
+  /**
+   * The run of the board to search. The search keeps the board's settings, requests, clocks and
+   * kinds of fault.
+   */
   readonly run: Run;
-  /** In place of the board's. Each client makes its own in this order. */
+  /**
+   * The requests to use instead of the board's own. Each client makes its requests in this order.
+   */
   readonly requests?: readonly ActionOf<'request'>[];
-  /** Default: a violation of linearizability, or a lost write. */
+  /** The anomaly to look for. The default is a violation of linearizability or a lost write. */
   readonly goal?: BoardGoal;
-  /** Besides the kinds of fault that the board contains. */
+  /** The kinds of fault to allow in addition to those that the board contains. */
   readonly allows?: Allowances;
   readonly maxStates?: number;
   readonly maxSteps?: number;
 }
 
 interface Scope extends Coverage {
-  /** False if the result may depend on the clocks' readings. It then holds only at the board's own pace. */
+  /**
+   * True if the result holds for any message delays. It is false if the result may depend on exact
+   * clock values, in which case it holds only for the board's own timing.
+   */
   readonly anyDelay: boolean;
   readonly requests: readonly ActionOf<'request'>[];
   readonly allows: Allowances;
-  /** The board's faults that the search cannot try. While there are any, its result is never `none`. */
+  /**
+   * The board's faults that the search cannot try. If there are any, the result is never `none`.
+   */
   readonly untried: readonly UntriedFault[];
 }
 
 export type BoardSearchResult = Scope &
-  /** `actions` meet the goal, and `run` plays them. Unless they are a shortest story, they are the board's own. */
+  /**
+   * In a `found` result, `actions` meet the goal and `run` plays them. If `isShortest` is false,
+   * they are the board's own actions, for which no shorter run was found.
+   */
   (
     | {
         readonly kind: 'found';
@@ -49,7 +72,10 @@ export type BoardSearchResult = Scope &
         readonly run: Run;
         readonly isShortest: boolean;
       }
-    /** A user's code threw in the last of `actions`. `run` plays those before it. */
+    /**
+     * The user's protocol threw an error in the last of `actions`. `run` plays the actions before
+     * that.
+     */
     | {
         readonly kind: 'error';
         readonly actions: readonly BoardAction[];
@@ -62,10 +88,16 @@ export type BoardSearchResult = Scope &
 
 export type BoardSearchProgress = BoardSearchResult | (Scope & { readonly kind: 'searching' });
 
-/** With these limits the search needs less than 300 MB. */
+/**
+ * The default and the maximum number of states to explore. Within these limits the search needs
+ * less than 300 MB.
+ */
 export const SEARCH_LIMITS = { states: 1_000_000, mostStates: 2_000_000 } as const;
 
-/** Where the board itself meets the goal, the search only looks for a shorter story, and gives that up sooner. */
+/**
+ * The state limit when the board itself already meets the goal. The search then only looks for a
+ * shorter run, so it gives up sooner.
+ */
 const MAX_STATES_TO_SHORTEN = 50_000;
 
 const stageOf = ({ settings, simulation }: Board): Stage => ({
@@ -73,7 +105,11 @@ const stageOf = ({ settings, simulation }: Board): Stage => ({
   simulation: simulation.clone(),
 });
 
-/** Asks the board's own checkers, once for each history and, if the goal needs them, holdings of the replicas. */
+/**
+ * Returns a function that tests whether a state meets the goal, by replaying its path and running
+ * the real checkers. Each distinct client history is tested only once. If the goal also depends on
+ * the replicas' data, each combination of history and data is tested once.
+ */
 function goalTest(start: Board, goal: BoardGoal): Question['isGoal'] {
   const tried = new Set<number | string>();
   return ({ path, history, replicas }) => {
@@ -89,7 +125,11 @@ function goalTest(start: Board, goal: BoardGoal): Question['isGoal'] {
   };
 }
 
-/** The board without its steps, but with each clock as it was last set wrong. Clocks matter only to timestamps. */
+/**
+ * Returns the board from which the search starts. It has no steps, except that each skewed clock is
+ * set to its last non-zero offset. Clocks are ignored for log-based protocols, which do not use
+ * timestamps.
+ */
 function startOf(board: Board): Board {
   const wrong = board.steps.flatMap(({ action }) =>
     action.kind === 'clock' && action.offset !== 0 ? [[action.host, action] as const] : [],
@@ -99,9 +139,12 @@ function startOf(board: Board): Board {
 }
 
 /**
- * False where no order can lose a write. Looking for a lost write costs a replay for each state of the replicas' data,
- * so the search then looks only for a violation. Raft keeps every confirmed entry unless a follower is promoted, and
- * Dynamo, which syncs before it acknowledges, loses a write only to another write of the same key.
+ * Returns false if no order of events can lose a write. The search then looks only for violations,
+ * which is cheaper, because checking for lost writes needs a replay for every state of the
+ * replicas' data.
+ *
+ * Raft keeps every confirmed entry unless a follower is promoted. Dynamo syncs to disk before it
+ * acknowledges, so it loses a write only to another write of the same key.
  */
 function mayLoseWrite({ settings, simulation }: Board, { requests, allows }: Scope): boolean {
   const keys = requests.flatMap(({ request }) => (request.kind === 'change' ? request.key : []));
@@ -115,8 +158,10 @@ const foundOn = (board: Board, isShortest: boolean) =>
   ({ kind: 'found', actions: actionsOn(board), run: board.run, isShortest }) as const;
 
 /**
- * Yields its progress, and at last its result. To stop it, stop iterating: the latest progress says what has been tried.
- * If the board itself meets the goal, the result is always `found`. Throws if the run is not a board's.
+ * Searches a board for a shortest run that meets the goal. The generator yields its progress, and
+ * then its result. To cancel the search, stop iterating; the latest progress says how much has been
+ * tried. If the board itself meets the goal, the result is always `found`. Throws if the run is not
+ * a whiteboard run.
  */
 export function* searchBoard(search: BoardSearch): Generator<BoardSearchProgress> {
   const { run, goal: wanted = 'anomaly', maxStates = SEARCH_LIMITS.states } = search;

@@ -1,10 +1,13 @@
-/** A set of 64-bit hashes with open addressing. It takes a tenth of the memory of a `Set` of strings. */
+/**
+ * The set of visited states, stored as 64-bit hashes in an open-addressing hash table. It takes a
+ * tenth of the memory of a `Set` of strings.
+ */
 export class SeenStates {
   size = 0;
-  /** Two words for each hash. A pair of zeros is a free place. */
+  /** The table, with two 32-bit words per hash. A pair of zeros marks an empty slot. */
   private words = new Int32Array(2 ** 12);
 
-  /** Returns true if the hash is new. */
+  /** Adds a hash, given as its two halves, and returns true if it was not yet in the set. */
   add(low: number, high: number): boolean {
     const { words } = this;
     const mask = words.length - 1;

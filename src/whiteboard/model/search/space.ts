@@ -1,4 +1,15 @@
-/** The states of a board that keeps its requests, and the steps between them. */
+/**
+ * The state space that the whiteboard's search explores: the states that a board can reach with a
+ * fixed list of requests, and the steps between them.
+ *
+ * A state consists of the replicas, the undelivered messages, the client history and the faults
+ * used so far. Replicas and messages are interned (see parts.ts), and a state's hash ignores the
+ * order of its messages, so equivalent states are merged.
+ *
+ * An event changes only one replica. So each combination of replica, event and clock is simulated
+ * once (see transitions.ts), and the cached result is reused in every other state. Replies that no
+ * replica is waiting for are discarded, which merges more states.
+ */
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { readsClock } from '../../../engine/protocol/custom/search-view.ts';
@@ -16,23 +27,39 @@ import { requestsUnder } from './scope.ts';
 import { Transitions } from './transitions.ts';
 import type { Transition } from './transitions.ts';
 
-/** The bits of `faults`. Above them is the number, plus one, of the client that may send its request again. */
+/**
+ * The bit flags in `SearchState.faults` that record which faults have been used. `clientFault` is
+ * set once a client has given up, resent a request, or been set to lose a reply.
+ */
 const USED = { loss: 1, crash: 2, promote: 4, timeout: 8, clientFault: 16 } as const;
+/**
+ * The multiplier for the bits of `SearchState.faults` above the flags. Those bits hold the index,
+ * plus one, of the client that may resend its request, or 0 if no client may.
+ */
 const RESENDER = 32;
+
+/** Returns the index of the client that may resend its request, or -1 if no client may. */
+const resendingClient = (faults: number): number => Math.floor(faults / RESENDER) - 1;
 
 export interface SearchState {
   readonly path: Path;
   readonly replicas: readonly ReplicaPart[];
-  /** In the order of the simulation's waiting messages. Null for one that can no longer have an effect. */
+  /**
+   * The undelivered messages, in the same order as in the simulation. A message that can no longer
+   * have any effect is replaced with null.
+   */
   readonly messages: readonly (MessagePart | null)[];
   readonly history: SearchHistory;
   readonly faults: number;
   readonly now: Micros;
-  /** The places in `messages` of the replies to the last event. */
+  /** The indexes in `messages` of the replies to the last event. */
   readonly replies: readonly number[];
 }
 
-/** An event that needs no message, with the replica that it reaches. */
+/**
+ * An event that is not about a message, such as a request or a crash. `slot` is the index of the
+ * replica that it affects.
+ */
 export interface Move {
   readonly kind: 'act';
   readonly action: BoardAction;
@@ -41,11 +68,15 @@ export interface Move {
 }
 
 interface SpaceOptions {
-  /** By default, states differ in everything that a checker can tell from their histories. */
+  /**
+   * Decides which client histories count as different. By default, any difference that a
+   * consistency checker could observe counts.
+   */
   readonly histories?: HistoryKeeper;
   /**
-   * True if each clock that `start` sets reads less than zero throughout. Its timestamps then count up from 1, so the
-   * times of the steps still matter only by their order.
+   * True if every clock that `start` skews stays below zero for the whole run. Such a clock's
+   * timestamps simply count up from 1, so only the order of the steps matters, and not their exact
+   * times.
    */
   readonly hasOnlyStoppedClocks?: boolean;
 }
@@ -54,28 +85,42 @@ const NONE: readonly never[] = [];
 const BYTES_PER_TRANSITION = 400;
 const KINDS = { act: 0, deliver: 1, reply: 2, drop: 3 } as const;
 
-const unlessMoot = (
-  one: MessagePart | null,
+/**
+ * Returns the message, or null if it can have no effect because no replica is waiting for its
+ * reply.
+ */
+const unlessObsolete = (
+  message: MessagePart | null,
   replicas: readonly ReplicaPart[],
 ): MessagePart | null =>
-  one && (one.reply < 0 || replicas[one.awaitedBy]!.awaits.has(one.reply)) ? one : null;
+  message && (message.reply < 0 || replicas[message.awaitedBy]!.awaits.has(message.reply))
+    ? message
+    : null;
 
 export class StateSpace {
   readonly initial: SearchState;
   readonly transitions: Transitions;
   private readonly parts: Parts;
   private readonly allows: Allowances;
-  /** True if the protocol's future may depend on the clock's very readings, and not only on their order. */
+  /**
+   * True if the protocol's behaviour may depend on exact clock values, and not only on their order.
+   */
   readonly isExact: boolean;
   private readonly histories: HistoryKeeper;
   private readonly hosts: readonly string[];
   private readonly moves = new WeakMap<BoardAction, Move>();
   private readonly clients;
   private readonly replicas;
-  /** By replica, by context, and by event. */
+  /**
+   * The cache of transitions, indexed by replica id, then by context (clock and history), then by
+   * event id.
+   */
   private readonly known: Map<number, Map<number, Transition | null>>[] = [];
 
-  /** `start` is an empty board, but for the clocks that it sets. */
+  /**
+   * Creates the state space for a board. `start` must have no steps other than those that set
+   * clocks.
+   */
   constructor(
     start: Board,
     requests: readonly ActionOf<'request'>[],
@@ -85,7 +130,8 @@ export class StateSpace {
     const { settings, simulation, steps } = start;
     const { promotes = false } = MODE_TRAITS[settings.mode];
     this.allows = allows;
-    // A promoted primary paces its snapshots by the clock.
+    // Exact times matter if a follower can be promoted and timers can fire, because a promoted
+    // primary uses the clock to pace its snapshots.
     const isPaced = promotes && allows.crash === true && allows.timeout === true;
     const source = Object.values(simulation.scenario.services)[0]!.custom?.source ?? '';
     const isSkewed = steps.length > 0 && !options.hasOnlyStoppedClocks;
@@ -94,7 +140,8 @@ export class StateSpace {
     this.transitions = new Transitions(start, this.parts);
     this.hosts = simulation.scenario.hosts.map(({ id }) => id);
     this.clients = clientIdsOf(settings).map((client) => {
-      // A move's replica decides which part of the state it changes, so it must be the one that the request reaches.
+      // Adapt the requests to the board's settings. A move's replica determines which part of the
+      // state is updated, so it must be the replica that really receives the request.
       const own = requestsUnder(settings, requests).filter((request) => request.client === client);
       return {
         requests: own,
@@ -121,7 +168,10 @@ export class StateSpace {
     return this.clients.every(({ requests }, at) => history.clients[at]!.ended === requests.length);
   }
 
-  /** Half of the state's 64-bit hash, which does not depend on the order of the messages. */
+  /**
+   * Returns one half of the state's 64-bit hash. The hash does not depend on the order of the
+   * messages.
+   */
   hashOf(state: SearchState, half: 0 | 1): number {
     let sum = 0;
     for (const replica of state.replicas) sum = (sum + replica.hash[half]) | 0;
@@ -130,19 +180,24 @@ export class StateSpace {
     return mixHash(mixHash(mixHash(sum, state.history.id), state.faults), clock);
   }
 
-  /** An estimate of the memory that parts and transitions take. */
+  /**
+   * An estimate of the memory used by the interned replicas and messages and by the cached
+   * transitions, in bytes.
+   */
   get bytes(): number {
     return this.parts.size + this.transitions.stored * BYTES_PER_TRANSITION;
   }
 
-  /** The number of events that the simulator has played. */
+  /** The number of events that have been simulated so far. */
   get played(): number {
     return this.transitions.played;
   }
 
   /**
-   * The states that one step of a board leads to: two for each event, with its replies and without. Null where there is
-   * no such step. Of two equally short stories, that which holds no reply is thus found first.
+   * Returns the states that can be reached in one step. Each event has two entries: the state with
+   * its replies delivered, and then the state with its replies held back. An entry is null if there
+   * is no such step. Because of this order, among equally short runs the search prefers those that
+   * hold back no reply.
    */
   successors(state: SearchState): (SearchState | null)[] {
     const next = [];
@@ -181,11 +236,11 @@ export class StateSpace {
     const may = (fault: keyof Allowances): boolean =>
       this.allows[fault] === true && !(faults & USED[fault]);
     const actions: BoardAction[] = [];
-    this.clients.forEach(({ requests, resends, giveUp, loseAnswer }, at) => {
-      const { began, ended } = history.clients[at]!;
+    this.clients.forEach(({ requests, resends, giveUp, loseAnswer }, client) => {
+      const { began, ended } = history.clients[client]!;
       if (ended === requests.length) return;
       if (began === ended) actions.push(requests[began]!);
-      else if (Math.floor(faults / RESENDER) === at + 1) actions.push(resends[ended]!);
+      else if (resendingClient(faults) === client) actions.push(resends[ended]!);
       if (began > ended && may('timeout')) actions.push(giveUp);
       if (may('loss')) actions.push(loseAnswer);
     });
@@ -199,7 +254,10 @@ export class StateSpace {
     return actions;
   }
 
-  /** A client's two requests can be alike, and still differ in their ids. `ordinal` tells them apart. */
+  /**
+   * Returns the `Move` for an action, creating it if necessary. Two requests of one client can be
+   * identical and still get different operation ids, so `ordinal` distinguishes them.
+   */
   moveOf(action: BoardAction, ordinal?: number): Move {
     let move = this.moves.get(action);
     if (move) return move;
@@ -209,13 +267,16 @@ export class StateSpace {
         : 'client' in action && (('replica' in action && action.replica) || action.client);
     const own = this.clients.flatMap(({ requests }): readonly BoardAction[] => requests);
     const id = this.parts.numberOf(JSON.stringify([action, ordinal ?? own.indexOf(action)]));
-    // Giving up and losing an answer reach no replica, so any will do.
+    // Giving up and losing a reply affect no replica, so use the first replica's slot for them.
     move = { kind: 'act', action, id, slot: Math.max(0, this.hosts.indexOf(host || '')) };
     this.moves.set(action, move);
     return move;
   }
 
-  /** What the clock contributes to the next event. */
+  /**
+   * Returns a number that captures everything about the current time that can affect the next
+   * event.
+   */
   private clockOf({ now, path }: SearchState, isReply: boolean): number {
     if (!this.isExact) return 2 * (path?.ticks ?? 0) + Number(now >= RECENTLY);
     return (isReply ? now + 1 : STEP * Math.ceil((now + 1) / STEP)) / SUBSTEP;
@@ -227,7 +288,8 @@ export class StateSpace {
     slot: number,
     id: number,
   ): Transition | null {
-    // After a client's fault, what it does with an answer no longer follows from the replica that gives it.
+    // After a client fault, include the history in the cache key. How the client handles a reply
+    // then no longer depends only on the replica that sends it.
     const history = state.faults & USED.clientFault ? state.history.id + 1 : 0;
     const context = history * 2 ** 20 + this.clockOf(state, event.kind === 'reply');
     const byContext = (this.known[state.replicas[slot]!.id] ??= new Map());
@@ -239,17 +301,22 @@ export class StateSpace {
     return transition;
   }
 
-  /** Returns null if the event is not possible, or if the resulting client history is pruned. */
+  /**
+   * Returns the state after the event, or null if the event is not possible or the resulting client
+   * history is pruned.
+   */
   after(state: SearchState, event: SearchEvent): SearchState | null {
     const message = event.kind === 'act' ? null : state.messages[event.index];
     if (event.kind !== 'act' && !message) {
-      // A reply that nobody awaits arrives with its step all the same.
+      // This is a reply that no replica is waiting for. It is still delivered as part of its step,
+      // but only the clock advances.
       const path = { before: state.path, event, ticks: state.path!.ticks };
       const messages = state.messages.toSpliced(event.index, 1);
       return { ...state, path, messages, now: state.now + SUBSTEP, replies: NONE };
     }
     const slot = message ? message.to : (event as Move).slot;
-    // A delivery reports its replies, and a drop changes nothing, so each kind has its own entry.
+    // Include the kind of event in the cache key, because the same message gives different
+    // transitions: a delivery reports its replies, and a drop changes nothing.
     const id = message ? 4 * message.id + KINDS[event.kind] : 4 * (event as Move).id;
     const transition = this.transitionOf(state, event, slot, id);
     const history = transition && this.histories.after(state.history, transition.events);
@@ -260,11 +327,12 @@ export class StateSpace {
     const messages: (MessagePart | null)[] = [];
     const gone = event.kind === 'act' ? -1 : event.index;
     for (let at = 0; at < state.messages.length; at++) {
-      const one = state.messages[at]!;
-      if (at !== gone) messages.push(one?.awaitedBy === slot ? unlessMoot(one, replicas) : one);
+      const waiting = state.messages[at]!;
+      if (at !== gone)
+        messages.push(waiting?.awaitedBy === slot ? unlessObsolete(waiting, replicas) : waiting);
     }
     const first = messages.length;
-    for (const one of transition.sent) messages.push(unlessMoot(one, replicas));
+    for (const sent of transition.sent) messages.push(unlessObsolete(sent, replicas));
     const hasReplies = transition.replies.length > 0 && replicas[message!.from]!.isUp;
     return {
       path: { before: state.path, event, ticks: transition.ticks },

@@ -1,6 +1,10 @@
 /**
- * What an event does to the one replica that it reaches. That depends only on the replica, the event and the clock, so
- * the simulator plays each such combination once, and the search looks it up in every other state that has it.
+ * Computes transitions for the whiteboard's search, by running the real simulator. A transition is
+ * the effect of one event on the one replica that it reaches.
+ *
+ * That effect depends only on the replica's state, the event and the clock. So each such
+ * combination is simulated once, and the search reuses the result in every other state that
+ * contains it.
  */
 import { NoTrace } from '../../../engine/kernel/no-trace.ts';
 import type { RunObserver } from '../../../engine/kernel/ports.ts';
@@ -22,11 +26,14 @@ import type { Path, SearchEvent } from './paths.ts';
 export interface Transition {
   readonly replica: ReplicaPart;
   readonly sent: readonly MessagePart[];
-  /** The places in `sent` of the replies to the delivered message. */
+  /** The indexes in `sent` of the replies to the delivered message. */
   readonly replies: readonly number[];
   readonly events: readonly ClientEvent[];
-  /** The clock afterwards: its time, and how many of its milliseconds the state holds. */
+  /** The simulated time after the event. */
   readonly now: Micros;
+  /**
+   * The number of distinct timestamps that have been recorded along the path, including this event.
+   */
   readonly ticks: number;
 }
 
@@ -35,10 +42,16 @@ interface Played extends Stage {
 }
 
 export class Transitions {
-  /** The number of events that the simulator has played, and how many of them gave a new transition. */
+  /**
+   * The number of events that have been simulated, including those that were replayed to restore a
+   * state.
+   */
   played = 0;
+  /** The number of transitions that have been computed. */
   stored = 0;
-  /** The path that was played last, which is the one to blame if a user's code throws. */
+  /**
+   * The most recently simulated path. If the user's protocol throws an error, this path caused it.
+   */
   latest: Path = null;
   private readonly parts: Parts;
   private readonly start: Played;
@@ -69,17 +82,22 @@ export class Transitions {
     );
   }
 
-  /** The parts of the first state. */
+  /** Returns the replicas, messages and time of the initial state. */
   initial() {
     const { simulation, ticks } = this.start;
     return {
       replicas: simulation.replicas.map(({ slot }) => this.parts.replica(simulation, slot, ticks)),
-      messages: waitingFlights(simulation).map((one) => this.parts.message(simulation, one, ticks)),
+      messages: waitingFlights(simulation).map((flight) =>
+        this.parts.message(simulation, flight, ticks),
+      ),
       now: simulation.now,
     };
   }
 
-  /** Plays `event`, which reaches replica `slot`, after `path`. Null if it is not possible. */
+  /**
+   * Simulates `event` after `path`, and returns its effect on replica `slot`. Returns null if the
+   * event is not possible.
+   */
   play(path: Path, event: SearchEvent, slot: number): Transition | null {
     const before = this.playedTo(path);
     const stage = copyOf(before);

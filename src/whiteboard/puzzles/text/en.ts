@@ -1,6 +1,9 @@
 import { count, plural } from '../../../ui/text/format.ts';
 
-/** `hint` is shown after a failed try, and `why` after the checker's verdict. */
+/**
+ * The English texts of the puzzles. A puzzle's `hint` is shown after a failed attempt, and its
+ * `why` follows the checker's verdict once the puzzle is solved.
+ */
 export const en = {
   puzzles: {
     'stale-read': {
