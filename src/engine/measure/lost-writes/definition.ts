@@ -62,11 +62,14 @@ export function judge(write: OperationRecord, evidence: Evidence): 'kept' | 'und
 function mayStillArrive(write: OperationRecord, evidence: Evidence): boolean {
   const { holdings, propagation, watched } = evidence;
   if (propagation.carriersOf(write.id).some(({ status }) => status === 'flying')) return true;
-  return holdings.slotsOf(write).some((slot) => {
-    const { state, protocol } = watched.replicas[slot]!;
-    // Search from the end, because the hint is usually among the newest.
-    return (
-      !state || protocol.hintsFor(state).findLast((hint) => hint.version.value.id === write.id)
-    );
-  });
+  const replicas = holdings.slotsOf(write).map((slot) => watched.replicas[slot]!);
+  if (replicas.some(({ state }) => !state)) return true;
+  // The hint is usually among the newest on one replica. Search all lists together from their ends,
+  // so that the long lists of the other replicas are not read in full.
+  const hintLists = replicas.map(({ state, protocol }) => protocol.hintsFor(state!));
+  const longest = Math.max(...hintLists.map(({ length }) => length));
+  for (let age = 1; age <= longest; age++) {
+    if (hintLists.some((hints) => hints.at(-age)?.version.value.id === write.id)) return true;
+  }
+  return false;
 }

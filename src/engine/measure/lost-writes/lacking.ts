@@ -11,7 +11,8 @@
  * retracted.
  *
  * Everything here is a cache of facts from the history, the ancestry and the list of lost writes. A
- * clone of the simulation starts with an empty cache, so no result may depend on earlier queries.
+ * clone of the simulation starts with only the latest entries, so no result may depend on earlier
+ * queries. Those few entries spare the clone a walk through the whole ancestry at its first answer.
  */
 import { firstWhere } from '../../bisect.ts';
 import { ByKey } from '../../history/by-key.ts';
@@ -73,6 +74,16 @@ interface KeyState {
   earliestChange: number;
 }
 
+/** A version's entry, with an answer that identifies its key. A clone's cache starts from these. */
+export interface RecentEntry {
+  readonly answer: OperationRecord;
+  readonly version: VersionId;
+  readonly entry: VersionEntry;
+}
+
+/** A clone gets at least this many entries. Most new versions are built on one of those. */
+const RECENT_ENTRIES = 64;
+
 export class LackingWrites {
   private readonly holdings: Holdings;
   private readonly losses: LossList;
@@ -80,13 +91,33 @@ export class LackingWrites {
   private readonly rolledBack = new ByOperation<true>();
   private readonly keys = new ByKey<KeyState>();
   private changesRead: number;
+  /** The entries that were created last, oldest first. */
+  private readonly recent: RecentEntry[] = [];
 
-  constructor(holdings: Holdings, losses: LossList, switches: ModeSwitches) {
+  /** `inherited` is the `snapshot` of the cache in the simulation that this one was cloned from. */
+  constructor(
+    holdings: Holdings,
+    losses: LossList,
+    switches: ModeSwitches,
+    inherited: readonly RecentEntry[],
+  ) {
     this.holdings = holdings;
     this.losses = losses;
     this.switches = switches;
     this.changesRead = losses.changes.length;
     for (const { version } of switches.rolledBackEarlier) this.rolledBack.set(version, true);
+    const copiedNodes = new Map<ListNode, ListNode>();
+    for (const { answer, version, entry } of inherited)
+      this.addEntry(answer, version, { ...entry, list: copyList(entry.list, copiedNodes) });
+  }
+
+  /** Returns the latest entries as they are now. Their lists are copied only if a clone uses them. */
+  snapshot(): readonly RecentEntry[] {
+    return this.recent.map(({ answer, version, entry }) => ({
+      answer,
+      version,
+      entry: { ...entry },
+    }));
   }
 
   /**
@@ -97,12 +128,18 @@ export class LackingWrites {
   of(answer: OperationRecord, confirmed: Confirmed, history: History): LackedWrites | null {
     const key = this.stateOf(answer);
     const version = this.versionReadBy(answer, history);
-    const entry = key.entries.get(version) ?? this.inherit(key, version, confirmed, history);
+    const entry = key.entries.get(version) ?? this.inherit(answer, version, confirmed, history);
     if (entry.examined < confirmed.length) this.examine(entry, version, confirmed);
     const list = confirmedBefore(entry.list, answer.invokedIndex);
     if (!list) return null;
     this.readLossChanges(key, confirmed, history);
     return this.summarize(key, list);
+  }
+
+  private addEntry(answer: OperationRecord, version: VersionId, entry: VersionEntry): void {
+    this.stateOf(answer).entries.set(version, entry);
+    this.recent.push({ answer, version, entry });
+    if (this.recent.length === 2 * RECENT_ENTRIES) this.recent.splice(0, RECENT_ENTRIES);
   }
 
   private stateOf({ service, op }: OperationRecord): KeyState {
@@ -137,11 +174,12 @@ export class LackingWrites {
    * entry.
    */
   private inherit(
-    { entries }: KeyState,
+    answer: OperationRecord,
     version: VersionId,
     confirmed: Confirmed,
     history: History,
   ): VersionEntry {
+    const { entries } = this.stateOf(answer);
     const { ancestry, attempts } = this.holdings;
     // The ancestor's list may contain writes that lie between the ancestor and `version`, and that
     // `version` therefore does not lack. So reuse only the part of the list that was confirmed
@@ -170,7 +208,7 @@ export class LackingWrites {
       list: confirmedBefore(ancestor.list, keptUntil),
       countsAfter: ancestor.countsAfter,
     };
-    entries.set(version, entry);
+    this.addEntry(answer, version, entry);
     return entry;
   }
 
@@ -289,4 +327,20 @@ function withWrite(
     example: isExample ? write : earlier.example,
     balanceChange: total === null || change === null ? null : total + change,
   };
+}
+
+/**
+ * Copies a list without its summaries, which depend on the losses of one simulation. `copiedNodes`
+ * maps each node to its copy, so that lists which share a tail still share it afterwards.
+ */
+function copyList(list: ListNode | null, copiedNodes: Map<ListNode, ListNode>): ListNode | null {
+  const uncopied: ListNode[] = [];
+  for (; list && !copiedNodes.has(list); list = list.earlier) uncopied.push(list);
+  let copy = list && copiedNodes.get(list)!;
+  for (const node of uncopied.reverse()) {
+    const { write, position } = node;
+    copy = { write, position, earlier: copy, summary: null, summarizedAt: 0 };
+    copiedNodes.set(node, copy);
+  }
+  return copy;
 }

@@ -26,6 +26,7 @@ import { canBeLost, judge } from './definition.ts';
 import type { Evidence } from './definition.ts';
 import { Holdings } from './holdings.ts';
 import { LackingWrites } from './lacking.ts';
+import type { RecentEntry } from './lacking.ts';
 import { describeLoss } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
 import { ModeSwitches } from './mode-switches.ts';
@@ -54,6 +55,8 @@ export class LostWrites {
    * reveals new ancestors of old versions.
    */
   private lacking: LackingWrites | null = null;
+  /** The entries with which a clone's `lacking` cache starts. */
+  private inheritedEntries: readonly RecentEntry[] = [];
 
   constructor(world: World, holdings = new Holdings(world)) {
     this.world = world;
@@ -68,6 +71,7 @@ export class LostWrites {
     copy.switches = this.switches.clone();
     copy.restored = this.restored.clone();
     copy.retried = this.retried.clone();
+    copy.inheritedEntries = this.lacking?.snapshot() ?? this.inheritedEntries;
     return copy;
   }
 
@@ -117,8 +121,18 @@ export class LostWrites {
     history: History,
   ): LackedWrites | null {
     if (this.holdings.slotsOf(answer).length === 0) return null;
-    this.lacking ??= new LackingWrites(this.holdings, this.losses, this.switches);
+    this.lacking ??= new LackingWrites(
+      this.holdings,
+      this.losses,
+      this.switches,
+      this.inheritedEntries,
+    );
     return this.lacking.of(answer, confirmed, history);
+  }
+
+  private dropLackingCache(): void {
+    this.lacking = null;
+    this.inheritedEntries = [];
   }
 
   canBeLost(write: OperationRecord | undefined): boolean {
@@ -170,7 +184,7 @@ export class LostWrites {
   }
 
   afterModeSwitch(now: Micros, index: number, agreesBy: AgreesBy, watched: LiveRunState): void {
-    this.lacking = null;
+    this.dropLackingCache();
     const service = { ...this.world.services[index]!, agreesBy };
     const { holdings, stamps, switches } = this;
     const { lastWrites, wasFollowed } = switches.after(now, service, watched, holdings, stamps);
@@ -241,7 +255,7 @@ export class LostWrites {
     const held = this.holdings.on(slot);
     const keysToCheck = changed ?? keys;
     const leftLog = this.switches.hasLeftLog(replica);
-    if (leftLog) this.lacking = null;
+    if (leftLog) this.dropLackingCache();
     let newVersions = NONE;
     protocol.created?.(state).forEach((created) => {
       const version = this.attemptOf(created);

@@ -155,3 +155,20 @@ test.each([
   },
   3_600_000,
 );
+
+test('a chain of clones finds the same missing payments as the run that was never cloned', async () => {
+  const lackedIn = ({ history, requests }) =>
+    history.filter(isAnswer).map(({ id }) => requests.measurer.lackedBy(id));
+  await forAll(RUNS, walletRuns(), (run) => {
+    const whole = simulated(run, undefined, { chronicle: false });
+    let simulation = createSimulation(run, { chronicle: false });
+    while (simulation.now < whole.now) {
+      const original = simulation;
+      simulation = original.clone();
+      // The original runs further, which must not affect the entries that it gave to its clone.
+      original.runUntil(Math.min(whole.now, original.now + ms(4000)));
+      simulation.runUntil(Math.min(whole.now, simulation.now + ms(2000)));
+    }
+    expect(lackedIn(simulation)).toEqual(lackedIn(whole));
+  });
+}, 3_600_000);
