@@ -24,8 +24,8 @@ export class ByKey<T> {
     keys.set(key, item);
   }
 
-  clone(copied: (item: T) => T): ByKey<T> {
-    const copy = new ByKey<T>();
+  clone<Copy = T>(copied: (item: T) => Copy): ByKey<Copy> {
+    const copy = new ByKey<Copy>();
     for (const [service, keys] of this.services) {
       for (const [key, item] of keys) copy.set(service, key, copied(item));
     }

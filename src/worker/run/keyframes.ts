@@ -40,6 +40,8 @@ const SPACING_MAX = 20_000;
  * playhead, the next seek is usually nearby.
  */
 const SEEK_SPACING = 4000;
+/** The number of extra keyframes that follow the playhead. */
+const TRAILING_KEYFRAMES = 3;
 
 export class Keyframes {
   /** The regular keyframes, in time order. The first is the run's start and is never dropped. */
@@ -49,6 +51,11 @@ export class Keyframes {
    * user seeks.
    */
   private nearSeeks: Keyframe[] = [];
+  /**
+   * The extra keyframes just behind the playhead, oldest first. A space-time diagram usually replays
+   * the last second or two, and starts from one of these.
+   */
+  private trailing: Keyframe[] = [];
   private msPerEvent = 0;
   private readonly totalCost = { eventCount: 0, ms: 0 };
   private cloneMs = 0;
@@ -106,10 +113,21 @@ export class Keyframes {
    * simulating towards a seek's target.
    */
   saveNearSeek(simulation: Simulation): void {
+    const saved = this.extraKeyframe(simulation);
+    if (saved) this.nearSeeks = [...this.nearSeeks, saved].slice(-this.capacity);
+  }
+
+  /** Like `saveNearSeek`, but for a simulation that is at the playhead or about to reach it. */
+  saveTrailing(simulation: Simulation): void {
+    const saved = this.extraKeyframe(simulation);
+    if (saved) this.trailing = [...this.trailing, saved].slice(-TRAILING_KEYFRAMES);
+  }
+
+  /** Returns a new keyframe of `simulation`, or null if an existing keyframe is close behind it. */
+  private extraKeyframe(simulation: Simulation): Keyframe | null {
     const { now: time, events: eventCount } = simulation;
-    if (eventCount - this.latestAtOrBefore(time).events < SEEK_SPACING) return;
-    const saved = { time, eventCount, simulation: simulation.clone() };
-    this.nearSeeks = [...this.nearSeeks, saved].slice(-this.capacity);
+    if (eventCount - this.latestAtOrBefore(time).events < SEEK_SPACING) return null;
+    return { time, eventCount, simulation: simulation.clone() };
   }
 
   private get capacity(): number {
@@ -121,12 +139,13 @@ export class Keyframes {
   latestAtOrBefore(time: Micros): Simulation {
     let found = this.keyframes.findLast((keyframe) => keyframe.time <= time) ?? this.keyframes[0];
     if (!found) throw new Error('the first keyframe is never dropped');
-    for (const seek of this.nearSeeks)
-      if (seek.time <= time && seek.time > found.time) found = seek;
+    for (const extra of [...this.nearSeeks, ...this.trailing])
+      if (extra.time <= time && extra.time > found.time) found = extra;
     return found.simulation;
   }
 
   dropAfter(time: Micros): void {
+    this.trailing = this.trailing.filter((keyframe) => keyframe.time <= time);
     this.nearSeeks = this.nearSeeks.filter((keyframe) => keyframe.time <= time);
     this.keyframes = this.keyframes.filter(
       (keyframe, index) => index === 0 || keyframe.time <= time,

@@ -69,6 +69,8 @@ const URGENT_LOOKAHEAD: Micros = 1_000_000;
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const MIN_SEEK_FOR_CLONE: Micros = 500_000;
+/** A long seek saves extra keyframes during this much simulated time before its target. */
+const TRAILING_SPAN: Micros = 3_000_000;
 /**
  * After this many new operations, the displayed simulation is replaced by a clone of a newer keyframe. That saves
  * memory, because a clone shares its keyframe's history.
@@ -397,6 +399,8 @@ export class RunHost {
     // The look-ahead simulation has caught up with the playhead. Display a clone rather than simulate twice.
     if (isAwaited && aheadSimulation.now === playhead)
       this.displayedSimulation = aheadSimulation.clone();
+    if (isAwaited && playhead - aheadSimulation.now < TRAILING_SPAN)
+      keyframes.saveTrailing(aheadSimulation);
     this.horizon.observe(aheadSimulation);
     const afterMs = wallMs();
     keyframes.recordCost(aheadSimulation.events - events, afterMs - beforeMs);
@@ -473,5 +477,6 @@ export class RunHost {
       if (isRewound) this.keyframes.saveNearSeek(shown);
     }
     this.advance(shown, time);
+    if (!isRewound) this.keyframes.saveTrailing(shown);
   }
 }

@@ -61,6 +61,8 @@ interface KeyState {
    * of all keys share one id.
    */
   readonly entries: Map<VersionId, VersionEntry>;
+  /** The entries that were created last, oldest first. */
+  readonly recent: VersionWithEntry[];
   /**
    * For each confirmed write, the length that `losses.changes` had when that write or an earlier
    * write last became lost or stopped being lost. A summary that was computed before then is
@@ -74,50 +76,42 @@ interface KeyState {
   earliestChange: number;
 }
 
-/** A version's entry, with an answer that identifies its key. A clone's cache starts from these. */
-export interface RecentEntry {
-  readonly answer: OperationRecord;
-  readonly version: VersionId;
-  readonly entry: VersionEntry;
-}
+type VersionWithEntry = readonly [VersionId, VersionEntry];
 
-/** A clone gets at least this many entries. Most new versions are built on one of those. */
-const RECENT_ENTRIES = 64;
+/** The latest entries of each key, from which a clone's cache starts. */
+export type CacheSnapshot = ByKey<readonly VersionWithEntry[]>;
+
+/** A snapshot has this many entries of each key. Most new versions are built on one of those. */
+const RECENT_ENTRIES = 6;
 
 export class LackingWrites {
   private readonly holdings: Holdings;
   private readonly losses: LossList;
   private readonly switches: ModeSwitches;
   private readonly rolledBack = new ByOperation<true>();
-  private readonly keys = new ByKey<KeyState>();
+  private readonly keys: ByKey<KeyState>;
   private changesRead: number;
-  /** The entries that were created last, oldest first. */
-  private readonly recent: RecentEntry[] = [];
 
   /** `inherited` is the `snapshot` of the cache in the simulation that this one was cloned from. */
   constructor(
     holdings: Holdings,
     losses: LossList,
     switches: ModeSwitches,
-    inherited: readonly RecentEntry[],
+    inherited: CacheSnapshot | null,
   ) {
     this.holdings = holdings;
     this.losses = losses;
     this.switches = switches;
     this.changesRead = losses.changes.length;
     for (const { version } of switches.rolledBackEarlier) this.rolledBack.set(version, true);
-    const copiedNodes = new Map<ListNode, ListNode>();
-    for (const { answer, version, entry } of inherited)
-      this.addEntry(answer, version, { ...entry, list: copyList(entry.list, copiedNodes) });
+    this.keys = inherited?.clone(createKeyState) ?? new ByKey();
   }
 
   /** Returns the latest entries as they are now. Their lists are copied only if a clone uses them. */
-  snapshot(): readonly RecentEntry[] {
-    return this.recent.map(({ answer, version, entry }) => ({
-      answer,
-      version,
-      entry: { ...entry },
-    }));
+  snapshot(): CacheSnapshot {
+    return this.keys.clone(({ recent }) =>
+      recent.map(([version, entry]) => [version, { ...entry }]),
+    );
   }
 
   /**
@@ -128,7 +122,7 @@ export class LackingWrites {
   of(answer: OperationRecord, confirmed: Confirmed, history: History): LackedWrites | null {
     const key = this.stateOf(answer);
     const version = this.versionReadBy(answer, history);
-    const entry = key.entries.get(version) ?? this.inherit(answer, version, confirmed, history);
+    const entry = key.entries.get(version) ?? this.inherit(key, version, confirmed, history);
     if (entry.examined < confirmed.length) this.examine(entry, version, confirmed);
     const list = confirmedBefore(entry.list, answer.invokedIndex);
     if (!list) return null;
@@ -136,16 +130,10 @@ export class LackingWrites {
     return this.summarize(key, list);
   }
 
-  private addEntry(answer: OperationRecord, version: VersionId, entry: VersionEntry): void {
-    this.stateOf(answer).entries.set(version, entry);
-    this.recent.push({ answer, version, entry });
-    if (this.recent.length === 2 * RECENT_ENTRIES) this.recent.splice(0, RECENT_ENTRIES);
-  }
-
   private stateOf({ service, op }: OperationRecord): KeyState {
     let state = this.keys.get(service, op.key);
     if (!state) {
-      state = { entries: new Map(), changedAt: [], earliestChange: Infinity };
+      state = createKeyState([]);
       this.keys.set(service, op.key, state);
     }
     return state;
@@ -174,12 +162,11 @@ export class LackingWrites {
    * entry.
    */
   private inherit(
-    answer: OperationRecord,
+    { entries, recent }: KeyState,
     version: VersionId,
     confirmed: Confirmed,
     history: History,
   ): VersionEntry {
-    const { entries } = this.stateOf(answer);
     const { ancestry, attempts } = this.holdings;
     // The ancestor's list may contain writes that lie between the ancestor and `version`, and that
     // `version` therefore does not lack. So reuse only the part of the list that was confirmed
@@ -208,7 +195,9 @@ export class LackingWrites {
       list: confirmedBefore(ancestor.list, keptUntil),
       countsAfter: ancestor.countsAfter,
     };
-    this.addEntry(answer, version, entry);
+    entries.set(version, entry);
+    recent.push([version, entry]);
+    if (recent.length > RECENT_ENTRIES) recent.shift();
     return entry;
   }
 
@@ -343,4 +332,14 @@ function copyList(list: ListNode | null, copiedNodes: Map<ListNode, ListNode>): 
     copiedNodes.set(node, copy);
   }
   return copy;
+}
+
+/** Creates the cache of one key, starting with copies of the given entries. */
+function createKeyState(inherited: readonly VersionWithEntry[]): KeyState {
+  const copiedNodes = new Map<ListNode, ListNode>();
+  const recent = inherited.map(([version, entry]): VersionWithEntry => [
+    version,
+    { ...entry, list: copyList(entry.list, copiedNodes) },
+  ]);
+  return { entries: new Map(recent), recent, changedAt: [], earliestChange: Infinity };
 }

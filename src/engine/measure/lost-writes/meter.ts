@@ -26,7 +26,7 @@ import { canBeLost, judge } from './definition.ts';
 import type { Evidence } from './definition.ts';
 import { Holdings } from './holdings.ts';
 import { LackingWrites } from './lacking.ts';
-import type { RecentEntry } from './lacking.ts';
+import type { CacheSnapshot } from './lacking.ts';
 import { describeLoss } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
 import { ModeSwitches } from './mode-switches.ts';
@@ -56,7 +56,7 @@ export class LostWrites {
    */
   private lacking: LackingWrites | null = null;
   /** The entries with which a clone's `lacking` cache starts. */
-  private inheritedEntries: readonly RecentEntry[] = [];
+  private inheritedEntries: CacheSnapshot | null = null;
 
   constructor(world: World, holdings = new Holdings(world)) {
     this.world = world;
@@ -132,7 +132,7 @@ export class LostWrites {
 
   private dropLackingCache(): void {
     this.lacking = null;
-    this.inheritedEntries = [];
+    this.inheritedEntries = null;
   }
 
   canBeLost(write: OperationRecord | undefined): boolean {

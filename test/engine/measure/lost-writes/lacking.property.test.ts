@@ -6,11 +6,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { judgeOf } from '../../../../src/engine/analysis/judge-of.ts';
 import { OutcomeCounter } from '../../../../src/engine/analysis/outcomes.ts';
+import { TRAFFIC } from '../../../../src/engine/internal.ts';
 import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../../../src/library.ts';
 import { forAll } from '../../../for-all.ts';
 import { sized } from '../../../tiers.ts';
-import { check, ms, simulated } from '../../runs.ts';
+import { ISLAND, check, ms, partition, runOf, simulated } from '../../runs.ts';
 import { drawnRun } from './drawn-runs.ts';
 import { BALANCE, PAID } from './recount.ts';
 
@@ -156,19 +157,27 @@ test.each([
   3_600_000,
 );
 
-test('a chain of clones finds the same missing payments as the run that was never cloned', async () => {
-  const lackedIn = ({ history, requests }) =>
-    history.filter(isAnswer).map(({ id }) => requests.measurer.lackedBy(id));
-  await forAll(RUNS, walletRuns(), (run) => {
-    const whole = simulated(run, undefined, { chronicle: false });
-    let simulation = createSimulation(run, { chronicle: false });
-    while (simulation.now < whole.now) {
-      const original = simulation;
-      simulation = original.clone();
-      // The original runs further, which must not affect the entries that it gave to its clone.
-      original.runUntil(Math.min(whole.now, original.now + ms(4000)));
-      simulation.runUntil(Math.min(whole.now, simulation.now + ms(2000)));
-    }
-    expect(lackedIn(simulation)).toEqual(lackedIn(whole));
+test('a chain of clones finds the same missing payments as a run that was never cloned', () => {
+  const run = runOf({
+    mode: 'ap',
+    settings: [{ path: TRAFFIC, value: 'round' }],
+    interventions: [
+      ...partition(ISLAND, ms(2000), ms(15_000)),
+      ...partition(ISLAND, ms(20_000), ms(35_000)),
+    ],
   });
-}, 3_600_000);
+  const whole = createSimulation(run);
+  whole.runUntil(ms(45_000));
+  let simulation = createSimulation(run);
+  while (simulation.now < whole.now) {
+    const original = simulation;
+    simulation = original.clone();
+    // The original learns of later losses, which must not reach the clone through shared entries.
+    original.runUntil(whole.now);
+    simulation.runUntil(simulation.now + ms(3000));
+  }
+  const lackedIn = ({ history, requests }) =>
+    history.flatMap(({ id }) => requests.measurer.lackedBy(id) ?? []);
+  expect(lackedIn(whole).length).toBeGreaterThan(100);
+  expect(lackedIn(simulation)).toEqual(lackedIn(whole));
+});
