@@ -1,3 +1,5 @@
+/** The toolbar at the bottom of the page, and the buttons that go in it. */
+
 import type { ComponentProps } from 'react';
 import { anyBroken, hostsDown } from '../../app/run/fault-status.ts';
 import type { App } from '../../app/state/app.ts';
@@ -43,6 +45,7 @@ export function Tool(props: {
   readonly disabled?: boolean;
   readonly className?: string;
   readonly pressed?: boolean;
+  /** Attributes for the focus handling, which are spread onto the button. */
   readonly marks?: typeof LEADS_TO_RESULT;
 }) {
   return (
@@ -74,7 +77,7 @@ export function PlayTool({ className }: { readonly className?: string }) {
   );
 }
 
-/** True if any of the runs on screen has a fault. */
+/** Returns true if any of the runs on screen has an active fault. */
 export const isBroken = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
     const { summary, scenario } = store.getState();
@@ -97,7 +100,11 @@ export function RepairTool() {
   );
 }
 
-/** Beside compared runs it holds their requests, and its tools move to the menu. */
+/**
+ * Renders the contents of the playground's bottom bar: the play button, the time line, the tool
+ * buttons and an overflow menu. While runs are compared side by side, the bar also shows the
+ * request buttons that the runs share, and the tool buttons move into the menu.
+ */
 export function FreeBar() {
   const words = useMessages();
   const actions = useActions();
@@ -107,11 +114,11 @@ export function FreeBar() {
   const canUndo = useApp((state) => state.canUndo);
   const hasReplacedRun = useApp((state) => state.hasReplacedRun && state.ownRunId !== null);
   const { app, system } = useShell();
-  const beside = useApp((state) => state.comparedRuns.length > 0);
-  const compared = useLazy(beside ? provided('loadComparisonStage') : null);
+  const isComparing = useApp((state) => state.comparedRuns.length > 0);
+  const compared = useLazy(isComparing ? provided('loadComparisonStage') : null);
   const requests = (isInMenu: boolean) =>
-    beside && compared && <compared.SharedRequests text={compared.text} isInMenu={isInMenu} />;
-  const isFolded = isCompact || isPresenterView || (beside && Boolean(compared));
+    isComparing && compared && <compared.SharedRequests text={compared.text} isInMenu={isInMenu} />;
+  const isFolded = isCompact || isPresenterView || (isComparing && Boolean(compared));
   const views = (
     <>
       <WritesTool />
@@ -142,10 +149,10 @@ export function FreeBar() {
         <Tool
           icon="beside"
           label={words.bar.beside}
-          pressed={beside}
+          pressed={isComparing}
           onClick={() => toggleSideBySide(app, system)}
         />
-        {isCompact && !beside && (
+        {isCompact && !isComparing && (
           <Tool
             icon="sliders"
             className="what-if-tool"
@@ -153,7 +160,7 @@ export function FreeBar() {
             onClick={() => actions.openPanel(firstWhatIfTab(app.store.getState()))}
           />
         )}
-        {!beside && <BothPay />}
+        {!isComparing && <BothPay />}
         <TrafficChoice />
         <SpeedChip />
         {time && <time.TimelineTool />}
@@ -207,7 +214,8 @@ export function SpeedChip({ className = '' }: { readonly className?: string }) {
   const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
-  // Time is stopped while the opening waits for the user, so show "waiting" instead of a speed.
+  // Time is stopped while the opening (the guided introduction) waits for the user, so show
+  // "waiting" instead of a speed.
   const waiting = useApp((state) => inOpening(state) && promptOf(state) !== null);
   const now =
     speed.auto && speed.multiplier < 1 ? words.speed.slowMotion : factor(speed.multiplier);
@@ -224,7 +232,10 @@ export function SpeedChip({ className = '' }: { readonly className?: string }) {
   );
 }
 
-/** Hidden element that tells a benchmark or a test which run and moment are on screen. */
+/**
+ * Renders a hidden element with the run's trace hash and the current simulated time. Benchmarks and
+ * tests read it to find out what is on screen.
+ */
 export function RunHash() {
   const hash = useApp((state) => (state.seekStatus === null ? state.summary.traceHash : ''));
   const time = useApp((state) => state.summary.time);

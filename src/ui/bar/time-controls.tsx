@@ -1,4 +1,7 @@
-/** The bar's time line, and the menu item that opens the timeline's panel. The opening has neither, so they load later. */
+/**
+ * The time line in the bottom bar, and the menu item that opens the timeline panel. The app's
+ * guided introduction shows neither, so this file is loaded lazily.
+ */
 import { ToolButton } from '../kit/buttons.tsx';
 import { useActions, useApp, useScreen } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
@@ -9,7 +12,10 @@ import type { TimelineCatalogues } from '../wording/time-kit.ts';
 import { useMeteredColumns } from '../systems/columns.tsx';
 import { TimeLine } from '../time-line/time-line.tsx';
 
-/** These catalogues are large and the time line itself needs none of them, so they load after the first screen. */
+/**
+ * Returns the text catalogues of the timeline panel, or null until they have loaded. They are
+ * large, and the bar's time line does not need them, so they load only after the first screen.
+ */
 function useCatalogues(): TimelineCatalogues | null {
   const isPostponed = useScreen((state) => state.isFirstScreenLoading);
   return useLazy(isPostponed ? null : loadCatalogues);
@@ -18,7 +24,8 @@ function useCatalogues(): TimelineCatalogues | null {
 export function BarTimeLine() {
   const catalogues = useCatalogues();
   const isCompared = useApp((state) => state.comparedRuns.length > 0);
-  // The lanes count outcomes as the standard meters do, which a system's own meters may not.
+  // The time line's lanes count outcomes in the same way as the standard meters. A system with
+  // custom meters may count differently, so it gets the variant without lanes.
   const hasOwnMeters = useMeteredColumns().length > 0;
   return (
     <>

@@ -11,10 +11,11 @@ import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import './traffic.css';
 
+/** Renders a dropdown that sets how much background traffic the simulated clients send. */
 export function TrafficChoice() {
   const text = useMessages().traffic;
   const { setTraffic } = useActions();
-  const pointed = useRef(false);
+  const usedPointer = useRef(false);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
       // Read the number of background clients from `run` first, since `scenario` is stale until the run is replayed.
@@ -23,9 +24,9 @@ export function TrafficChoice() {
     ]),
   );
   if (size === undefined) return null;
-  const now = levelOfSize(size);
+  const currentLevel = levelOfSize(size);
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
-  const bars = size === 0 ? 0 : now === 'heavy' ? 3 : 2;
+  const bars = size === 0 ? 0 : currentLevel === 'heavy' ? 3 : 2;
   return (
     <label className="tool traffic" title={text.clients({ clientCount: size })}>
       <svg className="icon" viewBox="0 0 20 20" aria-hidden="true">
@@ -34,21 +35,21 @@ export function TrafficChoice() {
         ))}
       </svg>
       <span aria-hidden="true">
-        {now === 'light' ? text.label : `${text.label}: ${now ? name(now) : size}`}
+        {currentLevel === 'light' ? text.label : `${text.label}: ${currentLevel ? name(currentLevel) : size}`}
       </span>
       <ToolIcon kind="down" />
       <select
         aria-label={text.label}
-        value={now ?? ''}
-        onPointerDown={() => (pointed.current = true)}
-        onBlur={() => (pointed.current = false)}
+        value={currentLevel ?? ''}
+        onPointerDown={() => (usedPointer.current = true)}
+        onBlur={() => (usedPointer.current = false)}
         onChange={({ target }) => {
           setTraffic(target.value as TrafficLevel);
           // Blur after a click or tap, or shortcuts and a presentation remote would change the value.
-          if (pointed.current) target.blur();
+          if (usedPointer.current) target.blur();
         }}
       >
-        {!now && (
+        {!currentLevel && (
           <option value="" disabled>
             {size}
           </option>

@@ -15,20 +15,28 @@ import { RESULT } from '../kit/focus.ts';
 
 import './caption.css';
 
-/** Characters that fit on one line as a headline, and on two lines as a sentence. */
-const HEADLINE = 44;
-const LONG = 85;
+/** The number of characters that fit on one line in the headline's font. */
+const MAX_HEADLINE_LENGTH = 44;
+/** The number of characters that fit on two lines in the normal font. */
+const MAX_SENTENCE_LENGTH = 85;
 
 /** Inserts a no-break space before each amount, so that no line starts with an amount. */
-const unbroken = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
+const withNoBreakAmounts = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
 
-/** The opening has captions of its own, and fetches these as it plays. */
+/**
+ * The lazily loaded module that builds the captions of a run. The app's guided introduction has its
+ * own captions, so this module is fetched while the introduction plays.
+ */
 export const runCaptions = lazyModule(() => import('../wording/run-caption.ts'));
 
-/** A system sets `namesOnlyFaults`, because the playground's explanations do not fit its strategies. */
+/**
+ * Renders the caption that describes what is happening in the run. With `namesOnlyFaults`, the
+ * caption names the faults but does not explain their effects. Models of real systems set this,
+ * because the playground's explanations do not fit their strategies.
+ */
 export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?: boolean }) {
   const { words } = useShell();
-  const ofFlow = useFlowCaption();
+  const flowCaption = useFlowCaption();
   const override = useScreen((state) => state.captionOverride);
   const loaded = useLazyMapPart(
     runCaptions,
@@ -36,7 +44,7 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
   );
   const text = useApp(
     useShallow((state) => {
-      const customText = override ?? ofFlow;
+      const customText = override ?? flowCaption;
       if (customText) return plainCaption(customText);
       if (loaded) return loaded.captionText(words, state, namesOnlyFaults);
       const { guided } = state;
@@ -47,14 +55,15 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
     }),
   );
   const opening = useApp(inOpening);
-  // Outside the opening there is no room for a third line of caption, so a long caption gets a smaller font.
-  const long = !opening && text.main.length > LONG;
+  // Outside the guided introduction there is no room for a third line, so a long caption gets a
+  // smaller font.
+  const long = !opening && text.main.length > MAX_SENTENCE_LENGTH;
   return (
     <p
       className="caption"
       data-long={long}
       data-headline={
-        (!opening && (text.secondLine !== null || text.main.length <= HEADLINE)) || undefined
+        (!opening && (text.secondLine !== null || text.main.length <= MAX_HEADLINE_LENGTH)) || undefined
       }
       data-prompt={text.secondLine === words.free.cutOne || undefined}
       data-told={opening && override !== null}
@@ -62,7 +71,7 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
       {...announced({ text: spokenCaption(text) })}
     >
       <span className="caption-first">
-        {linkTerms(unbroken(text.main))}
+        {linkTerms(withNoBreakAmounts(text.main))}
         {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
       </span>
       {text.secondLine !== null && (
@@ -71,13 +80,15 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
           <Slot name="captionEnd" />
         </small>
       )}
-      {text.secondLine !== null && !opening && <Unfold label={words.bar.explain} />}
+      {text.secondLine !== null && !opening && <ExpandButton label={words.bar.explain} />}
     </p>
   );
 }
 
-/** A small phone shows the line under the headline only on request. */
-function Unfold({ label }: { readonly label: string }) {
+/**
+ * Renders the button that reveals the line under the headline, which is collapsed on small phones.
+ */
+function ExpandButton({ label }: { readonly label: string }) {
   const [open, setOpen] = useState(false);
   return (
     <button

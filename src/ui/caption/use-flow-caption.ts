@@ -1,7 +1,10 @@
 import { useApp } from '../kit/context.ts';
 import { useFlowWords, useTrail } from '../wording/use-flows.ts';
 
-/** Returns a caption about multi-step payments, such as the selected payment's stage. Null if none applies. */
+/**
+ * Returns a caption about multi-step payments, such as how far the selected payment has got.
+ * Returns null if no such caption applies.
+ */
 export function useFlowCaption(): string | null {
   const flowContext = useFlowWords();
   const trail = useTrail();

@@ -1,7 +1,7 @@
 import { playedInterventions, spansOf } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario, WindowFault } from '../../engine/internal.ts';
 
-/** The faults that each kind of band stands for. */
+/** Maps each kind of band to the kinds of fault that it covers. */
 const FAULTS = {
   cut: ['cut'],
   down: ['crash'],
@@ -15,15 +15,19 @@ const FAULTS = {
 
 type BandKind = keyof typeof FAULTS;
 
+/** A time interval during which a fault was active. Charts draw it as a shaded band. */
 export interface TimeBand {
   readonly kind: BandKind;
   readonly from: Micros;
-  /** The end time, or the playhead if the fault is still active. */
+  /** The time at which the fault ended, or the current time if the fault is still active. */
   readonly to: Micros;
   readonly isActive: boolean;
 }
 
-/** For each kind of fault, the intervals up to `now` in which at least one such fault was active. */
+/**
+ * Returns, for each kind of fault, the intervals up to `now` in which at least one such fault was
+ * active.
+ */
 export function bandsOf(scenario: Scenario, run: Run, now: Micros): readonly TimeBand[] {
   const spans = spansOf(scenario, playedInterventions(scenario, run));
   return (Object.keys(FAULTS) as BandKind[]).flatMap((kind) => {

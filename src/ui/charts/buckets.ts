@@ -10,11 +10,13 @@ export interface TimeBuckets {
   readonly now: Micros;
   /** Column width in µs: a power-of-two number of seconds, so that metric samples fall on column edges. */
   readonly columnDuration: Micros;
+  /** The number of columns from the start of the run up to `now`. */
   readonly elapsedCount: number;
   /** Number of columns drawn, including empty future columns. */
   readonly drawnColumnCount: number;
 }
 
+/** Chooses the column width and the number of columns for a run that has reached the time `now`. */
 export function columnsOf(now: Micros): TimeBuckets {
   let columnDuration = SECOND;
   while (now / columnDuration > COLUMNS_MAX) columnDuration *= 2;
@@ -27,11 +29,15 @@ export function columnsOf(now: Micros): TimeBuckets {
   };
 }
 
-/** The column containing a time. A time on an edge belongs to the earlier column. */
+/**
+ * Returns the index of the column that contains the time `at`. A time on an edge belongs to the
+ * earlier column.
+ */
 export function columnAt({ columnDuration }: TimeBuckets, at: Micros): number {
   return Math.max(0, Math.ceil(at / columnDuration) - 1);
 }
 
+/** Groups the finished operations by the column in which they finished. */
 export function closedByColumn(
   columns: TimeBuckets,
   operations: readonly OperationRecord[],

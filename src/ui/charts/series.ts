@@ -3,23 +3,26 @@ import type { Measures, OperationRecord } from '../../engine/internal.ts';
 import { closedByColumn, columnAt } from './buckets.ts';
 import type { TimeBuckets } from './buckets.ts';
 
-/** One value per column; null where there is no data. */
+/** A chart series with one value per column. A value is null where there is no data. */
 export type Values = readonly (number | null)[];
 
-/** The p50 (`p50`) and p99 (`p99`) latency of the successful operations ending in each column, in microseconds. */
+/**
+ * Returns the median and the 99th percentile of the latency for each chart column, in microseconds.
+ * Only successful operations count, each in the column in which it finished.
+ */
 export function latencySeries(
   columns: TimeBuckets,
   operations: readonly OperationRecord[],
 ): { readonly p50: Values; readonly p99: Values } {
-  const took = closedByColumn(columns, operations).map((each) =>
-    each
+  const latencies = closedByColumn(columns, operations).map((finished) =>
+    finished
       .filter(({ outcome }) => outcome === 'ok')
       .map((operation) => operation.finishedAt - operation.invokedAt)
       .sort((a, b) => a - b),
   );
   return {
-    p50: took.map((values) => nearestRankQuantile(values, 0.5)),
-    p99: took.map((values) => nearestRankQuantile(values, 0.99)),
+    p50: latencies.map((values) => nearestRankQuantile(values, 0.5)),
+    p99: latencies.map((values) => nearestRankQuantile(values, 0.99)),
   };
 }
 
@@ -45,7 +48,7 @@ export function messagesOf(
   };
 }
 
-/** Per chart column, the peak number of lagging replicas and of diverged keys. */
+/** Returns, for each chart column, the peak number of lagging replicas and of diverged keys. */
 export function divergenceSeries(
   columns: TimeBuckets,
   { list }: Samples,

@@ -1,3 +1,9 @@
+/**
+ * Helpers for controls, which are lists of options from which the user picks a replication mode, a
+ * strategy or a slider step. This file applies a picked option, finds an option's label, and builds
+ * the names of runs that are compared side by side.
+ */
+
 import { useEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {
@@ -30,11 +36,19 @@ import { switchedOff, withoutText } from '../wording/safeguards.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
 
+/**
+ * Returns the text that the loaded system (a model of a real service) has under `key`, or undefined
+ * if it has none.
+ */
 export const systemMessage = (
   { system }: Pick<Naming, 'system'>,
   key: string,
 ): string | undefined => (system && Object.hasOwn(system.text, key) ? system.text[key] : undefined);
 
+/**
+ * Returns an option's name and its short explanation (`gloss`). The loaded system's own text takes
+ * precedence over the standard names of the mode.
+ */
 export function labelOf(shell: Naming, { sliderId }: Control, { id, mode }: ControlOption) {
   const key = sliderId === null ? `choice.${id}` : `slider.${sliderId}.${id}`;
   const usual = mode && shell.words.rules[mode];
@@ -74,13 +88,20 @@ export function useChoiceKey(control: Control): void {
   }, [app, screen, system, control]);
 }
 
+/**
+ * Returns the control whose options the side-by-side view compares: the system's own choices, or
+ * the replication modes.
+ */
 export function useComparedChoices(): Control {
   const record = useShell().system?.record;
   const scenario = useApp((state) => state.scenario);
   return useMemo(() => comparedChoices(record, scenario), [record, scenario]);
 }
 
-/** The mode's name as shown on its button. A system may rename a mode, e.g. from CP to "Raft". */
+/**
+ * Returns the mode's name as shown on its button. A model of a real system may rename a mode, e.g.
+ * from CP to "Raft".
+ */
 export function useModeName(mode: Mode | undefined): string | undefined {
   const shell = useShell();
   const choices = useComparedChoices();
@@ -94,11 +115,15 @@ export interface RunName {
   readonly name: string;
   /** Extra text beside the run's name. Undefined if the mode alone names the run. */
   readonly detail: string | undefined;
-  /** Names the safeguards that every compared run lacks. */
+  /** Text that names the safeguards that are switched off in every compared run. */
   readonly allWithout?: string;
 }
 
-/** Which replicas store the data on a built-in map, as in "4" or "2+2+1". Dynamo's N may be fewer than the layout has. */
+/**
+ * Returns how many replicas store the data in each place on a built-in map, as in "4" or "2+2+1".
+ * With Dynamo-style replication, N can be less than the number of replicas on the map, and N is
+ * then returned.
+ */
 function layoutOf(state: Chosen): string {
   const layout = replicaLayoutOf(state.run);
   if (!layout.ok) return '';
@@ -137,12 +162,17 @@ function chosenName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName
 
 const hasBug = ({ scenario }: Chosen): boolean => !enabledBugs(scenario).every(isSafeguardBug);
 
-/** A safeguard that only some runs lack is part of the name. One that all lack stands beside it. */
+/**
+ * Returns the name of one of the compared runs. A safeguard that is switched off in only some runs
+ * becomes part of their names. A safeguard that is switched off in all runs is returned separately,
+ * in `allWithout`.
+ */
 function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const { name, detail } = chosenName(shell, run, all);
   const fullName = hasBug(run) && !all.every(hasBug) ? `${name} + bug` : name;
   const off = switchedOff(run);
-  // A system's own options have better names for what they switch off.
+  // If the system's own options already give the runs different names, use those names, because
+  // they describe the difference better.
   const isNamed = (other: Chosen) => chosenName(shell, other, all).name !== name;
   if (shell.system && all.some(isNamed)) return { name, detail };
   if (off.length === 0) return { name: fullName, detail };
@@ -155,7 +185,10 @@ function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): Ru
   };
 }
 
-/** The display names of the compared runs. Runs that would share a name get their position appended. */
+/**
+ * Returns the display names of the compared runs. Runs that would share a name get their position
+ * appended.
+ */
 export function systemNames(shell: Naming, systems: readonly Chosen[]): string[] {
   const names = systems.map((system) => comparedRunName(shell, system, systems).name);
   return names.map((name, index) =>
@@ -163,10 +196,13 @@ export function systemNames(shell: Naming, systems: readonly Chosen[]): string[]
   );
 }
 
-/** The parts of a run's state that its name depends on. */
-const namedBy = (state: Chosen) => [state.run, state.scenario, currentMode(state)];
+/** Returns the parts of a run's state that the run's name depends on. */
+const nameDependencies = (state: Chosen) => [state.run, state.scenario, currentMode(state)];
 
-/** Tells this run from the others by ear, where its place on the screen cannot. */
+/**
+ * Returns a name for this run that screen readers can announce. The name is unique among the
+ * compared runs, because a listener cannot tell the runs apart by their position on screen.
+ */
 export function useSpokenRunName(): string {
   const shell = useShell();
   const all = useComparedApps();
@@ -192,7 +228,7 @@ export function useRunName(): RunName {
   const nameOf = useMemo(
     () =>
       recomputedOn(
-        (run: Chosen) => [run, ...all.map(({ store }) => store.getState())].flatMap(namedBy),
+        (run: Chosen) => [run, ...all.map(({ store }) => store.getState())].flatMap(nameDependencies),
         (run) =>
           comparedRunName(
             shell,

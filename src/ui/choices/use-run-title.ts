@@ -3,7 +3,10 @@ import type { Playground } from '../../app/state/state.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useRunName } from './controls.ts';
 
-/** Names the run behind a page by its system or map, and its mode. */
+/**
+ * Returns a title for the current run, made of the name of its map or system and the name of its
+ * mode.
+ */
 export function useRunTitle(): string {
   const { words, system } = useShell();
   const map = useApp(({ run }) => isPlayground(run) && (run.scenario as Playground));

@@ -9,10 +9,14 @@ import type { State, Switched } from '../../app/state/state.ts';
 import { whenLoaded } from '../kit/when-loaded.ts';
 import { mayHaveSystem } from '../systems/with-system.ts';
 
+/** Returns the current run as it would be with `option` selected in `control`. */
 export const runUnder = (state: State, control: Control, option: ControlOption): Switched =>
   tuned(state, ...changesTo(control, option, state), state.scenario.shown);
 
-/** Compares with the first other option, which for modes is the opposite one: AP for CP, and CP for the rest. */
+/**
+ * Compares the run side by side with the control's first option that is not selected. For
+ * replication modes, this compares CP with AP, and any other mode with CP.
+ */
 export function compareOptions({ store, actions }: App, control: Control): void {
   const state = store.getState();
   const other = control.options.find((option) => option !== optionInForce(control, state));

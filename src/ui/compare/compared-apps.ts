@@ -2,6 +2,10 @@ import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import type { App } from '../../app/state/app.ts';
 import { useApp, useShell } from '../kit/context.ts';
 
+/**
+ * Returns the app of each run on screen: first the main run, then the runs that are compared with
+ * it.
+ */
 export function useComparedApps(): readonly App[] {
   const shell = useShell();
   const app = shell.mainApp ?? shell.app;

@@ -3,6 +3,9 @@ import { useShallow } from 'zustand/shallow';
 import { useActions, useApp } from '../kit/context.ts';
 import { useModeName } from '../choices/controls.ts';
 
+/**
+ * Renders the checkbox that shows or hides how the same run would go in the other replication mode.
+ */
 export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) => string }) {
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));

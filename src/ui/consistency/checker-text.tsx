@@ -1,4 +1,7 @@
-/** Loads the sentences with which verdicts and proofs are shown, and hands them to the views below. */
+/**
+ * Loads the text for the consistency checker's verdicts and proofs, and provides it through a React
+ * context.
+ */
 import { createContext, use, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { JudgeMessages } from './text/en.ts';

@@ -28,7 +28,10 @@ export function ViolationEvidence({
   );
 }
 
-/** The operations that show a consistency model was violated, in the order that the proof mentions them. */
+/**
+ * Returns the operations that prove that a consistency model was violated, in the order in which
+ * the proof mentions them.
+ */
 function operationsOf(
   { explanation, operations }: ExplainedModelResult,
   run: readonly OperationRecord[],

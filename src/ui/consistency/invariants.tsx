@@ -26,11 +26,11 @@ export function InvariantResults({
           <ModelListItem
             key={invariant.invariant}
             id={invariant.invariant}
-            status={standingOf(invariant)}
+            status={invariantStatus(invariant)}
             name={words.names[invariant.invariant].name}
             glossaryTerm={words.terms[invariant.invariant]}
             description={words.names[invariant.invariant].means}
-            statusText={standsText(text, invariant)}
+            statusText={invariantStatusText(text, invariant)}
           >
             <InvariantEvidence invariant={invariant} runOperations={runOperations} />
           </ModelListItem>
@@ -40,17 +40,17 @@ export function InvariantResults({
   );
 }
 
-function standingOf({ verdict }: InvariantReport): 'held' | 'broken' | 'vacuous' {
+function invariantStatus({ verdict }: InvariantReport): 'held' | 'broken' | 'vacuous' {
   if (verdict === 'violated') return 'broken';
   return verdict === 'ok' ? 'held' : 'vacuous';
 }
 
-function standsText(
+function invariantStatusText(
   { ladder, rules: invariants }: JudgeMessages,
   invariant: InvariantReport,
 ): string {
-  const standing = standingOf(invariant);
-  if (standing === 'vacuous') return ladder.standings.vacuous;
+  const status = invariantStatus(invariant);
+  if (status === 'vacuous') return ladder.standings.vacuous;
   if (!invariant.firstViolation) return invariants.held({ checkCount: invariant.checkedCount });
   const { kind, of, found, expected } = invariant.firstViolation;
   return invariants.breaches[kind]({

@@ -1,4 +1,7 @@
-/** Diagram of which consistency model implies which. Decorative: the adjacent list has the same results. */
+/**
+ * A diagram of which consistency model implies which. It is hidden from screen readers, because the
+ * list next to it has the same results.
+ */
 import { CONSISTENCY_MODELS, WEAKER } from '../../engine/internal.ts';
 import type { ConsistencyModel } from '../../engine/internal.ts';
 import type { ExplainedModelReport } from '../../app/jobs/consistency-models.ts';
@@ -9,7 +12,7 @@ import { modelStatusOf } from './model-status.ts';
 const WIDTH = 540;
 const HEIGHT = 408;
 /** Y position of the diagram's dividing line. The models drawn below it can stay available during a partition. */
-const CUT = 152;
+const DIVIDER_Y = 152;
 
 /** Each model's position. A model is drawn above the models that it implies. */
 const PLACES: Readonly<Record<ConsistencyModel, readonly [x: number, y: number]>> = {
@@ -30,7 +33,7 @@ const PLACES: Readonly<Record<ConsistencyModel, readonly [x: number, y: number]>
   eventual: [490, 266],
 };
 /** Maximum line length of a model's name, in characters. */
-const LINE = 12;
+const MAX_LINE_LENGTH = 12;
 
 export function Lattice({ results }: { readonly results: ExplainedModelReport['resultByModel'] }) {
   const { text } = useCheckerText();
@@ -58,8 +61,8 @@ export function Lattice({ results }: { readonly results: ExplainedModelReport['r
         )),
       )}
       <g className="lattice-cut">
-        <rect x="0" y={CUT - 9} width={WIDTH} height="18" fill="url(#lattice-cut)" />
-        <text x={WIDTH - 8} y={CUT + 5} textAnchor="end">
+        <rect x="0" y={DIVIDER_Y - 9} width={WIDTH} height="18" fill="url(#lattice-cut)" />
+        <text x={WIDTH - 8} y={DIVIDER_Y + 5} textAnchor="end">
           {text.ladder.cut}
         </text>
       </g>
@@ -73,7 +76,7 @@ export function Lattice({ results }: { readonly results: ExplainedModelReport['r
             >
               <StandingShape status={modelStatusOf(results[model])} />
             </g>
-            {linesOf(text.ladder.shortTerms[model]).map((line, at) => (
+            {wrapName(text.ladder.shortTerms[model]).map((line, at) => (
               <text key={line} y={29 + at * 15} textAnchor="middle">
                 {line}
               </text>
@@ -100,11 +103,11 @@ function LatticeEdge({
   );
 }
 
-function linesOf(name: string): readonly string[] {
+function wrapName(name: string): readonly string[] {
   const lines: string[] = [];
   for (const word of name.split(' ')) {
     const longer = `${lines.at(-1) ?? ''} ${word}`;
-    if (lines.length > 0 && longer.length <= LINE + 1) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && longer.length <= MAX_LINE_LENGTH + 1) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;

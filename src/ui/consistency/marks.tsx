@@ -4,7 +4,10 @@ import type { ModelStatus } from './model-status.ts';
 
 const line = { fill: 'none', stroke: 'currentColor', strokeLinecap: 'round' } as const;
 
-/** A consistency model's result icon (24 × 24): filled = held, crossed diamond = violated, empty circle = untested. */
+/**
+ * Draws the 24 × 24 icon for a consistency model's result: a filled shape if the model held, a
+ * crossed diamond if it was violated, and an empty circle if it was not tested.
+ */
 export function StandingShape({ status }: { readonly status: ModelStatus }) {
   switch (status) {
     case 'held':

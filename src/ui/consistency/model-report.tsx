@@ -78,11 +78,11 @@ function headline(
   { ladder: text }: JudgeMessages,
   results: ExplainedModelReport['resultByModel'],
 ): string {
-  const standings = CONSISTENCY_MODELS.map((model) => modelStatusOf(results[model]));
-  const modelCount = standings.length;
-  const violatedModelCount = standings.filter((standing) => standing === 'broken').length;
+  const statuses = CONSISTENCY_MODELS.map((model) => modelStatusOf(results[model]));
+  const modelCount = statuses.length;
+  const violatedModelCount = statuses.filter((standing) => standing === 'broken').length;
   if (violatedModelCount > 0) return text.broken({ violatedModelCount, modelCount });
-  const held = standings.filter((standing) => standing === 'held').length;
+  const held = statuses.filter((standing) => standing === 'held').length;
   if (held === 0) return text.untested;
   return held === modelCount ? text.allHold : text.noneBroken;
 }

@@ -15,9 +15,9 @@ export function modelStatusText(
   result: ExplainedModelResult,
 ): string {
   const { standings } = text;
-  const standing = modelStatusOf(result);
-  if (standing === 'broken' || standing === 'vacuous') return standings[standing];
-  if (standing === 'unknown') return standings[result.why ?? 'other'];
+  const status = modelStatusOf(result);
+  if (status === 'broken' || status === 'vacuous') return standings[status];
+  if (status === 'unknown') return standings[result.why ?? 'other'];
   // The model holds, so say what was verified: that the replicas converged, or how many replies were checked.
   return result.basis === 'state'
     ? standings.agreed

@@ -25,7 +25,10 @@ export function OperationSentences({
   );
 }
 
-/** Renders a proof's reasoning without its operations, which an adjacent table or diagram shows. */
+/**
+ * Renders only the reasoning of a proof. The operations that the proof refers to are left to a
+ * table or diagram next to it.
+ */
 export function Reasons({ explanation }: { readonly explanation: Explanation }) {
   const { historyText } = useCheckerText();
   return reasonSentences(historyText, explanation).map((sentence) => (

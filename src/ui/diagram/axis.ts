@@ -1,4 +1,7 @@
-/** Places moments on the time axis. Lengths are in em. */
+/**
+ * Maps simulated times to positions on the time axis of a space-time diagram. An axis is either
+ * evenly spaced, so that only the order of events matters, or drawn to scale. Lengths are in em.
+ */
 import type { Micros } from '../../engine/internal.ts';
 
 export interface Axis {
@@ -6,16 +9,24 @@ export interface Axis {
   readonly positionOf: (time: Micros) => number;
 }
 
-/** The least distance from one moment to a later one. Infinity stands for the axis's end. */
+/**
+ * A constraint that two times must be at least `least` em apart on the axis. A `to` of Infinity
+ * means the end of the axis.
+ */
 export type Distance = readonly [from: Micros, to: Micros, least: number];
 
-const LEAST_STEP = 0.06;
-/** A few steps do not spread over a whole page, so that a diagram can grow without its parts moving. */
-const MOST_STEP = 5;
+/** The smallest default gap between consecutive times, in em. */
+const MIN_STEP = 0.06;
+/**
+ * The largest default gap between consecutive times, in em. The limit keeps a few events from
+ * spreading over the whole page, so that events can be added later without moving the earlier ones.
+ */
+const MAX_STEP = 5;
 
 /**
- * Spaces the moments evenly, except where `distances` ask for more, and as widely as `space` allows. If even the narrowest
- * spacing needs more, the axis is longer than `space`.
+ * Returns an axis on which consecutive `times` are the same distance apart, except where
+ * `distances` requires more. A binary search finds the widest spacing that fits in `space`. If even
+ * the narrowest spacing does not fit, the axis is longer than `space`.
  */
 export function evenAxis(
   times: readonly Micros[],
@@ -27,23 +38,23 @@ export function evenAxis(
   const needs = steps.map((): [earlier: number, least: number][] => []);
   for (const [from, to, least] of distances)
     if (from < to) needs[indexOf.get(to)!]!.push([indexOf.get(from)!, least]);
-  const spaced = (step: number): number[] => {
+  const positionsForStep = (step: number): number[] => {
     const positions = [0];
     for (let at = 1; at < steps.length; at++)
       positions[at] = needs[at]!.reduce(
         (most, [earlier, least]) => Math.max(most, positions[earlier]! + least),
-        positions[at - 1]! + (at === steps.length - 1 ? LEAST_STEP : step),
+        positions[at - 1]! + (at === steps.length - 1 ? MIN_STEP : step),
       );
     return positions;
   };
-  let low = LEAST_STEP;
-  let high = MOST_STEP;
+  let low = MIN_STEP;
+  let high = MAX_STEP;
   while (high - low > 0.005) {
     const middle = (low + high) / 2;
-    if (spaced(middle).at(-1)! <= space) low = middle;
+    if (positionsForStep(middle).at(-1)! <= space) low = middle;
     else high = middle;
   }
-  const positions = spaced(low);
+  const positions = positionsForStep(low);
   const length = Math.max(space, positions.at(-1)!);
   return {
     length,
@@ -60,7 +71,10 @@ export function evenAxis(
   };
 }
 
-/** `span` takes the axis from `start` to `end`. */
+/**
+ * Returns an axis that is drawn to scale. The time `from` is at position `start`, and the time
+ * `from + span` is at position `end`.
+ */
 export const trueAxis = (
   from: Micros,
   span: Micros,

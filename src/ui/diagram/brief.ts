@@ -1,18 +1,24 @@
-/** A diagram with less in it, for a small box. */
+/** Simplifies a space-time diagram so that it fits in a small box. */
 import type { Diagram, DiagramMark, DiagramMessage } from '../../engine/internal.ts';
 
-/** False for what another mark, or the lane's line, says too. */
+/**
+ * Returns false for a mark that can be left out, because another mark or the lane's line shows the
+ * same fact.
+ */
 function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
-  const next = marks.find((one) => one.lane === mark.lane && one.at > mark.at);
+  const next = marks.find((other) => other.lane === mark.lane && other.at > mark.at);
   if (mark.is === 'stored') return !(next?.is === 'value' && next.version === mark.request);
   if (mark.is === 'sends')
-    return marks.find((one) => one.is === 'sends' && one.kind === mark.kind) === mark;
+    return marks.find((other) => other.is === 'sends' && other.kind === mark.kind) === mark;
   if (mark.is === 'members') return marks.find(({ is }) => is === 'members') === mark;
   return mark.is === 'stands' ? next?.is !== 'leads' : mark.is !== 'restarts';
 }
 
-/** The round trips between replicas with which a confirmed update only prepared its write. */
-function preparationsIn({ requests, messages, lanes }: Diagram): DiagramMessage[] {
+/**
+ * Returns the messages that replicas exchanged to prepare a successful update, before the write
+ * itself was sent. They are returned only if they include a reply.
+ */
+function preparatoryMessages({ requests, messages, lanes }: Diagram): DiagramMessage[] {
   return requests.flatMap(({ record: { id, op, outcome } }) => {
     const own = messages.filter(
       ({ request, from, to }) =>
@@ -25,8 +31,9 @@ function preparationsIn({ requests, messages, lanes }: Diagram): DiagramMessage[
   });
 }
 
+/** Returns a copy of the diagram without its redundant marks and preparatory messages. */
 export function briefOf(diagram: Diagram): Diagram {
-  const folded = new Set(preparationsIn(diagram));
+  const folded = new Set(preparatoryMessages(diagram));
   return {
     ...diagram,
     marks: diagram.marks.filter((mark) => isEssential(diagram, mark)),

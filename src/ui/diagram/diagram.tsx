@@ -1,4 +1,8 @@
-/** The space-time diagram of one run, or of several to compare. It fills its parent. */
+/**
+ * The space-time diagram of one run, or of several compared runs. Each client and replica has a
+ * lane (its timeline), and messages are arrows between the lanes. The component fills its parent:
+ * it measures the available box, lets `fit.ts` choose a layout, and draws each run with `Plot`.
+ */
 import { useDeferredValue, useMemo, useRef } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Diagram, DiagramLane } from '../../engine/internal.ts';
@@ -19,26 +23,39 @@ import { useGrowth } from './use-growth.ts';
 interface DiagramRun {
   readonly diagram: Diagram;
   readonly name?: string | null | undefined;
-  /** Says what the verdict rests on. */
+  /**
+   * The reason for a "not linearizable" verdict, which is shown in the heading before the verdict.
+   */
   readonly note?: string | undefined;
 }
 
 export interface DiagramProps extends Selection, FitOptions {
   readonly context: DiagramWords;
   readonly runs: readonly DiagramRun[];
+  /** The ids of the lanes to highlight. */
   readonly marked?: readonly string[] | undefined;
   readonly hasLegend?: boolean;
-  /** Draws controls over the plot, and in the `endRoom` after it. `geometryOf` places them. */
+  /**
+   * Renders controls on top of the plot, and in the space that `endRoom` reserves after it. Use
+   * `geometryOf` to position them.
+   */
   readonly overlay?: (layout: Layout, diagram: Diagram, fontSizePx: number) => ReactNode;
-  /** Makes a lane's name a control. */
+  /** Wraps a lane's name in a control, such as a button. */
   readonly laneControl?: LaneControl | undefined;
 }
 
 type LaneControl = (lane: DiagramLane, name: ReactNode) => ReactNode;
 
-const STANDINGS = { right: 9, down: 4.8 };
-/** Until it is measured, as in print. */
-const USUAL_BOX = { width: 700, height: 480 };
+/**
+ * The space in em that the election state at the end of each lane needs, for each direction of the
+ * time axis.
+ */
+const ELECTION_STATE_ROOM = { right: 9, down: 4.8 };
+/**
+ * The size in pixels that is assumed while the box has not been measured, for example when
+ * printing.
+ */
+const DEFAULT_BOX = { width: 700, height: 480 };
 
 const boxOf = ({ offsetWidth: width, offsetHeight: height }: HTMLElement) =>
   width > 0 && height > 0 ? { width, height } : null;
@@ -46,8 +63,9 @@ const boxOf = ({ offsetWidth: width, offsetHeight: height }: HTMLElement) =>
 export function LaneNames(props: {
   readonly context: DiagramWords;
   readonly diagram: Diagram;
-  /** Has room for a second line. */
+  /** True if there is room to show the replica's role on a second line. */
   readonly isRoomy: boolean;
+  /** True to label followers with their role too, and not only the leader. */
   readonly namesFollowers?: boolean;
   readonly laneControl?: LaneControl | undefined;
 }) {
@@ -60,7 +78,7 @@ export function LaneNames(props: {
         const isNamed =
           role === 'leader' ||
           (props.namesFollowers &&
-            diagram.lanes.every((one) => one.kind === 'client' || lastingRole(one)));
+            diagram.lanes.every((other) => other.kind === 'client' || lastingRole(other)));
         const name = (
           <b data-kind={lane.kind}>
             {role === 'leader' && !isRoomy && FLAG}
@@ -80,6 +98,7 @@ export function LaneNames(props: {
   );
 }
 
+/** Renders the diagram as a list of sentences for screen readers. */
 export function Sentences({
   context,
   diagram,
@@ -87,7 +106,7 @@ export function Sentences({
   readonly context: DiagramWords;
   readonly diagram: Diagram;
 }) {
-  // The picture is painted first.
+  // Defer the sentences, so that the picture is painted first.
   const deferred = useDeferredValue(diagram);
   const items = useMemo(
     () => sentencesOf(context, deferred).map(({ text }, at) => <li key={at}>{text}</li>),
@@ -100,7 +119,8 @@ export function Sentences({
   );
 }
 
-function Standing({
+/** Renders a Raft replica's election state at the end of its lane: its role, term and votes. */
+function ElectionState({
   context,
   lane,
 }: {
@@ -143,7 +163,8 @@ function Run(
   const isLinearizable = context.hidesResults ? null : diagram.isLinearizable;
   const [along, across] = direction === 'down' ? [height, width] : [width, height];
   const tracks = [`${fit.names}em ${along}em ${fit.ends}em`, `${across}em`];
-  // Not by custom properties, since a change of one restyles every part of the plot.
+  // Set the grid template directly. Changing a CSS custom property instead would restyle every
+  // element of the plot.
   const style = { gridTemplate: (direction === 'down' ? tracks : tracks.toReversed()).join(' / ') };
   return (
     <div className="diagram-run">
@@ -181,7 +202,7 @@ function Run(
         {diagram.lanes.some(({ standing }) => standing) && (
           <div className="diagram-standings">
             {diagram.lanes.map((lane, at) => (
-              <Standing key={at} context={context} lane={lane} />
+              <ElectionState key={at} context={context} lane={lane} />
             ))}
           </div>
         )}
@@ -202,11 +223,11 @@ export function SpaceTimeDiagram(props: DiagramProps) {
   const { context, runs, span, direction, zoom, endRoomPx, mostFontPx, grows, selected, onSelect } =
     props;
   const area = useRef<HTMLDivElement>(null);
-  const box = useMeasured(area, boxOf, USUAL_BOX);
+  const box = useMeasured(area, boxOf, DEFAULT_BOX);
   const hasHeadings =
     props.hasHeadings ?? runs.some(({ name, diagram }) => name || diagram.isLinearizable !== null);
   const hasStandings = runs.some(({ diagram }) => diagram.lanes.some(({ standing }) => standing));
-  const endRoom = props.endRoom ?? (hasStandings ? STANDINGS : undefined);
+  const endRoom = props.endRoom ?? (hasStandings ? ELECTION_STATE_ROOM : undefined);
   const diagrams = useMemo(() => runs.map(({ diagram }) => diagram), [runs]);
   const fit = useMemo(
     () =>
@@ -234,8 +255,8 @@ export function SpaceTimeDiagram(props: DiagramProps) {
       hasHeadings,
     ],
   );
-  const nearView = useGrowth(area, box, grows ? fit : null);
-  const step = (event: KeyboardEvent): void => {
+  const cullToViewport = useGrowth(area, box, grows ? fit : null);
+  const selectNextPart = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
     if (!by || !onSelect || event.target !== event.currentTarget) return;
     event.preventDefault();
@@ -252,10 +273,10 @@ export function SpaceTimeDiagram(props: DiagramProps) {
         <section
           aria-label={context.text.title}
           data-side-by-side={fit.isSideBySide || undefined}
-          // It may scroll.
+          // The section may scroll, so it must be focusable with the keyboard.
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
           tabIndex={0}
-          onKeyDown={step}
+          onKeyDown={selectNextPart}
         >
           {runs.map((run, at) => (
             <Run
@@ -263,7 +284,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
               {...props}
               run={run}
               fit={fit}
-              layout={nearView(fit.layouts[at]!)}
+              layout={cullToViewport(fit.layouts[at]!)}
               hasHeading={hasHeadings}
             />
           ))}

@@ -1,4 +1,11 @@
-/** Chooses the direction of time, the arrangement of the runs and the size of the type with which diagrams fit their box. */
+/**
+ * Fits one or more space-time diagrams into a box, by choosing the direction of the time axis, the
+ * arrangement of the runs and the font size.
+ *
+ * The candidates are tried from best to worst. Each is laid out with estimated label sizes, so no
+ * DOM is needed. The first candidate in which all lanes and labels fit is used. If none fits, the
+ * time axis is made longer than the box and scrolls. Lengths are in em unless a name ends in `Px`.
+ */
 import type { Diagram, Micros } from '../../engine/internal.ts';
 import { briefOf } from './brief.ts';
 import { labelsOf, laneName, lastingRole } from './labels.ts';
@@ -9,18 +16,28 @@ import { CHIP_HEIGHT, LINE, textWidth, wrapped } from './measure.ts';
 import type { Size } from './measure.ts';
 
 export interface FitOptions {
-  /** Makes the axis true, and this long. */
+  /** If set, the time axis is drawn to scale and covers this duration. */
   readonly span?: Micros | undefined;
-  /** By default time runs down in a narrow box, unless the diagram fits only the other way. */
+  /**
+   * The direction in which time runs. By default it runs to the right. In a narrow box it runs
+   * down, unless the diagram only fits with time running to the right.
+   */
   readonly direction?: Space['direction'] | undefined;
-  /** Stretches the time axis, which then scrolls. */
+  /** A factor by which the time axis is stretched. The longer axis then scrolls. */
   readonly zoom?: number | undefined;
-  /** Room after the axis, in em, for what stands at the lanes' ends. */
+  /** The space in em to reserve after the end of the axis, for each direction of time. */
   readonly endRoom?: Readonly<Record<Space['direction'], number>> | undefined;
-  /** The same for controls, whose size does not follow the diagram's type. */
+  /**
+   * The space to reserve after the end of the axis, in pixels. It is meant for controls, whose size
+   * does not depend on the diagram's font size.
+   */
   readonly endRoomPx?: number | undefined;
+  /** The upper limit for the font size. */
   readonly mostFontPx?: number | undefined;
-  /** It gains a step at a time. It then scrolls before its type gets small, and keeps its end in view. */
+  /**
+   * True if the diagram is extended one step at a time. Such a diagram scrolls instead of shrinking
+   * its font, and keeps its end in view.
+   */
   readonly grows?: boolean | undefined;
   readonly hasHeadings?: boolean | undefined;
 }
@@ -28,34 +45,44 @@ export interface FitOptions {
 export interface Fit {
   readonly fontSizePx: number;
   readonly isSideBySide: boolean;
-  /** The room that the lanes' names take before the axis, and their ends after it, in em. */
+  /** The space in em that the lanes' names take before the start of the axis. */
   readonly names: number;
+  /** The space in em that is reserved after the end of the axis. */
   readonly ends: number;
   readonly layouts: readonly Layout[];
 }
 
 const NARROW_PX = 480;
-/** In a lower box, the lanes' names would leave no room for time to run down. */
-const LOW_PX = 220;
-const LEAST_FONT_PX = 11;
-const MOST_FONT_PX = 26;
-const HEADING = 1.6;
-/** How much wider than its column a label may be. The picture has this much margin in all. */
-const STICKS_OUT = 0.8;
-const LEAST_PITCH = { right: CHIP_HEIGHT + 0.15, down: 3.3 };
-/** On a true axis the labels must leave most of the room to the time. */
-const LEAST_TRUE_LENGTH = { right: 18, down: 14 };
-const MOST_PITCH = { right: 5.5, down: 9 };
+/** In a box less tall than this, the lanes' names would leave no room for a vertical time axis. */
+const SHORT_PX = 220;
+const MIN_FONT_PX = 11;
+const MAX_FONT_PX = 26;
+const HEADING_HEIGHT = 1.6;
+/**
+ * How much wider than its column a label may be when time runs down. The picture's two side margins
+ * add up to the same width.
+ */
+const LABEL_OVERHANG = 0.8;
+/** The minimum distance between two lanes, for each direction of time. */
+const MIN_PITCH = { right: CHIP_HEIGHT + 0.15, down: 3.3 };
+/**
+ * The minimum length of an axis that is drawn to scale, so that labels do not take up most of it.
+ */
+const MIN_TO_SCALE_LENGTH = { right: 18, down: 14 };
+const MAX_PITCH = { right: 5.5, down: 9 };
 
 interface Arrangement {
   readonly direction: Space['direction'];
   readonly fontSizePx: number;
   readonly isBrief: boolean;
-  /** `scrolled` gives each run the whole box. */
+  /**
+   * How several runs share the box. With `scrolled`, each run gets most of the box, and the user
+   * scrolls between runs.
+   */
   readonly runs: 'stacked' | 'sideBySide' | 'scrolled';
 }
 
-/** From the best to the worst. */
+/** Yields the arrangements to try, from best to worst. */
 function* arrangementsOf(
   diagrams: readonly Diagram[],
   box: Size,
@@ -69,22 +96,26 @@ function* arrangementsOf(
       ? (['down', 'right'] as const)
       : (['right'] as const);
   const roomy = Math.min(
-    options.mostFontPx ?? MOST_FONT_PX,
+    options.mostFontPx ?? MAX_FONT_PX,
     box.width / 36,
     box.height / (9 + 7 * count),
   );
-  const most = Math.round(Math.max(isNarrow ? 14 : 12, roomy));
+  const largest = Math.round(Math.max(isNarrow ? 14 : 12, roomy));
   const together = count === 1 ? (['stacked'] as const) : (['stacked', 'sideBySide'] as const);
   for (const ways of count === 1 ? [together] : [together, ['scrolled'] as const])
     for (const direction of directions)
       for (const isBrief of [false, true]) {
-        // Fewer words in type that can be read beat all of them in small type.
-        const least = isBrief ? LEAST_FONT_PX : Math.max(12, Math.round(0.72 * most));
-        for (let fontSizePx = most; fontSizePx >= least; fontSizePx -= fontSizePx > 16 ? 2 : 1)
+        // Prefer short labels in a readable font to full labels in a tiny font.
+        const smallest = isBrief ? MIN_FONT_PX : Math.max(12, Math.round(0.72 * largest));
+        for (let fontSizePx = largest; fontSizePx >= smallest; fontSizePx -= fontSizePx > 16 ? 2 : 1)
           for (const runs of ways) yield { direction, fontSizePx, isBrief, runs };
       }
 }
 
+/**
+ * Returns the layouts for the best arrangement in which the diagrams fit `box`, which is measured
+ * in pixels.
+ */
 export function fitted(
   context: DiagramWords,
   diagrams: readonly Diagram[],
@@ -97,7 +128,7 @@ export function fitted(
       diagram,
       labels: labelsOf({ ...context, isBrief }, diagram),
     }));
-  const known: ReturnType<typeof labelled>[] = [];
+  const labelCache: ReturnType<typeof labelled>[] = [];
   const lanes = diagrams.flatMap((diagram) => diagram.lanes);
   const count = diagrams.length;
   const attempt = ({ direction, fontSizePx, isBrief, runs }: Arrangement, stretch = 1) => {
@@ -105,14 +136,14 @@ export function fitted(
     const isSideBySide = runs === 'sideBySide';
     const width =
       (box.width / fontSizePx - (isSideBySide ? count - 1 : 0)) / (isSideBySide ? count : 1) -
-      (isDown ? STICKS_OUT : 0.1);
+      (isDown ? LABEL_OVERHANG : 0.1);
     const share = { stacked: 1 / count, sideBySide: 1, scrolled: isDown ? 0.85 : 0.7 }[runs];
-    const height = (share * box.height) / fontSizePx - (hasHeadings ? HEADING : 0) - 0.1;
+    const height = (share * box.height) / fontSizePx - (hasHeadings ? HEADING_HEIGHT : 0) - 0.1;
     const roomy = diagrams.map(
       (diagram) => (isDown ? width : height) / Math.max(1, diagram.lanes.length),
     );
     const pitches = roomy.map((pitch) =>
-      Math.min(MOST_PITCH[direction], Math.max(LEAST_PITCH[direction], pitch)),
+      Math.min(MAX_PITCH[direction], Math.max(MIN_PITCH[direction], pitch)),
     );
     const names = Math.max(
       0,
@@ -125,7 +156,7 @@ export function fitted(
     );
     const ends = endRoom?.[direction] ?? endRoomPx / fontSizePx;
     const length = Math.max(1, (isDown ? height : width) - names - ends);
-    const layouts = (known[Number(isBrief)] ??= labelled(isBrief)).map(({ diagram, labels }, at) =>
+    const layouts = (labelCache[Number(isBrief)] ??= labelled(isBrief)).map(({ diagram, labels }, at) =>
       layoutOf(diagram, labels, {
         direction,
         pitch: pitches[at]!,
@@ -134,26 +165,26 @@ export function fitted(
       }),
     );
     const fits =
-      Math.min(...roomy) >= LEAST_PITCH[direction] &&
+      Math.min(...roomy) >= MIN_PITCH[direction] &&
       layouts.every(
         (layout) =>
           layout.length <= length + 0.01 &&
           layout.labels.every(
             ({ start, breadth }) =>
               start >= -0.01 &&
-              (!isDown || fontSizePx === LEAST_FONT_PX || breadth <= layout.pitch + STICKS_OUT),
+              (!isDown || fontSizePx === MIN_FONT_PX || breadth <= layout.pitch + LABEL_OVERHANG),
           ),
       ) &&
-      (!span || length >= LEAST_TRUE_LENGTH[direction]);
+      (!span || length >= MIN_TO_SCALE_LENGTH[direction]);
     return { fontSizePx, isSideBySide, names, ends, layouts, fits, length };
   };
   const arrangements = [...arrangementsOf(diagrams, box, options)];
   const isNarrow = box.width < NARROW_PX;
   const direction =
-    options.direction ?? (box.height < LOW_PX ? 'right' : arrangements[0]!.direction);
+    options.direction ?? (box.height < SHORT_PX ? 'right' : arrangements[0]!.direction);
   const scrolled = {
     direction,
-    fontSizePx: isNarrow || box.height < LOW_PX ? LEAST_FONT_PX : 14,
+    fontSizePx: isNarrow || box.height < SHORT_PX ? MIN_FONT_PX : 14,
     isBrief: isNarrow,
     runs: 'stacked',
   } as const;
@@ -164,7 +195,8 @@ export function fitted(
     const fit = attempt(arrangement);
     if (fit.fits) return zoom === 1 ? fit : attempt({ ...arrangement, isBrief: false }, zoom);
   }
-  // The time axis scrolls, so it need not be cramped.
+  // No arrangement fits, so let the time axis scroll. Since it scrolls anyway, make it a little
+  // longer than it needs to be.
   const needed = Math.max(span ? 24 : 0, ...layouts.map((layout) => layout.length));
   return attempt(scrolled, zoom * Math.max(1, ((options.grows ? 1.5 : 1.1) * needed) / length));
 }

@@ -1,8 +1,10 @@
 import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
 
 /**
- * The chain of messages that a diagram's only request waited for, by id, each with the time since the one before it
- * arrived. These add up to the request's latency.
+ * Returns the critical path of a diagram's request: the chain of messages that the request waited
+ * for. The result maps each message's id to the time between the previous message's arrival and its
+ * own, so the times add up to the request's latency. The map is empty unless the diagram has
+ * exactly one request, and that request has finished.
  */
 export function hopsOf({ requests, messages }: Diagram): Map<number, Micros> {
   const hops = new Map<number, Micros>();
@@ -10,13 +12,13 @@ export function hopsOf({ requests, messages }: Diagram): Map<number, Micros> {
   if (!only?.record.outcome || other) return hops;
   const { id, invokedAt, finishedAt } = only.record;
   const own = messages.filter(({ request, end }) => request === id && end === 'arrived');
-  const lastAt = (lane: number, time: Micros): DiagramMessage | undefined =>
+  const lastArrivalAt = (lane: number, time: Micros): DiagramMessage | undefined =>
     own
-      .filter(({ id: one, to, endsAt }) => to === lane && endsAt <= time && !hops.has(one))
+      .filter(({ id: messageId, to, endsAt }) => to === lane && endsAt <= time && !hops.has(messageId))
       .sort((a, b) => b.endsAt - a.endsAt)[0];
-  for (let hop = lastAt(only.lane, finishedAt); hop;) {
+  for (let hop = lastArrivalAt(only.lane, finishedAt); hop;) {
     hops.set(hop.id, 0);
-    const before = lastAt(hop.from, hop.sentAt);
+    const before = lastArrivalAt(hop.from, hop.sentAt);
     hops.set(hop.id, hop.endsAt - (before?.endsAt ?? invokedAt));
     hop = before;
   }

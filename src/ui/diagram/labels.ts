@@ -1,4 +1,8 @@
-/** Puts a diagram's lanes, marks and requests into words. */
+/**
+ * Builds the text labels of a space-time diagram: the names of the lanes, the names and results of
+ * the requests, and the marks (events on a lane, such as a new value or an election). A label
+ * consists of one or more chips, which are small boxes of text.
+ */
 import type { Diagram, DiagramFault, DiagramLane, DiagramMark } from '../../engine/internal.ts';
 import type { DiagramRequest, HeldValue, Micros, ShownValue } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
@@ -8,39 +12,55 @@ import { signText } from '../kit/value-text.ts';
 import { amountAsked, ticketText, wordsOf, writeVerb } from '../wording/phone-text.ts';
 import type { DiagramMessages } from './text/en.ts';
 
+/** The text catalogues and the options with which a diagram is labelled. */
 export interface DiagramWords {
   readonly words: Messages;
   readonly text: DiagramMessages;
-  /** Adds to each answer how long it took. */
+  /** True to show each request's latency after its result. */
   readonly showsTimes?: boolean;
-  /** Leaves out what the clients were told, so that a class can guess it. */
+  /** True to hide the requests' results, so that students can guess them. */
   readonly hidesResults?: boolean;
-  /** Names of lanes and keys, in place of the usual ones. */
+  /** Custom display names for lanes and keys, by id. */
   readonly names?: Readonly<Record<string, string>>;
-  /** By key, the words that stand for its numbers. */
+  /** For each key, the words to show in place of its numeric values. */
   readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Keys that hold a bare number, and not the scenario's kind of value. */
+  /**
+   * The keys whose values are shown as plain numbers, and not in the scenario's format, such as
+   * rupees.
+   */
   readonly plainKeys?: readonly string[];
-  /** Says less, where there is little room. */
+  /** True to use shorter labels, for a diagram with little room. */
   readonly isBrief?: boolean;
-  /** Says how many replicas got a lone write. Every replica must have a lane. */
+  /**
+   * True to show how many replicas received the write, if the diagram has only one request. Every
+   * replica must then have a lane.
+   */
   readonly countsCopies?: boolean;
 }
 
 export interface Chip {
   readonly text: string;
   readonly kind: 'value' | 'stored' | 'entry' | 'leader' | 'note' | 'ok' | 'wait' | 'bad' | 'wrong';
-  /** Colours a value by the write that it rests on, and an entry by its term. */
+  /**
+   * The number that selects the chip's colour. For a value, it is the number of the write that the
+   * value is based on. For a log entry, it is the Raft term.
+   */
   readonly colour?: number;
 }
 
 export interface Label {
   readonly lane: number;
   readonly at: Micros;
-  /** A request's name stands at its start, and its result after its end. */
+  /**
+   * What the label belongs to: a mark, the start of a request (its name), or the end of a request
+   * (its result).
+   */
   readonly of: 'mark' | 'start' | 'end';
   readonly chips: readonly Chip[];
-  /** It gives way where a true axis has no room for it. */
+  /**
+   * True if the label may be dropped when it would overlap another label on an axis that is drawn
+   * to scale.
+   */
   readonly isMinor?: boolean;
   readonly request?: DiagramRequest;
 }
@@ -50,7 +70,10 @@ export const laneName = ({ words, names = {} }: DiagramWords, { id, kind }: Diag
     ? names[id]!
     : { client: personName, replica: shortPlaceName, service: placeName }[kind](words, id);
 
-/** The role that a Raft replica has throughout. One that changes is marked where it does. */
+/**
+ * Returns the role that a Raft replica has for the whole diagram. Returns undefined if the role
+ * changes, since each change gets its own mark.
+ */
 export function lastingRole({ states }: DiagramLane): 'leader' | 'follower' | undefined {
   const role = states[0]?.role;
   const isLasting = states.every((state) => state.role === role);
@@ -116,7 +139,8 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
       kind: 'bad',
     };
   if (outcome === 'unknown') {
-    // The replica may have answered that it cannot tell.
+    // The outcome can be unknown even though a reply arrived, because a replica can reply that it
+    // does not know the outcome.
     const hasReply = diagram.messages.some(
       (message) =>
         message.to === request.lane &&
@@ -129,12 +153,12 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
   const isValue = op.f === 'read' && seen;
   const done = op.f === 'write' || isPlain(context, op.key) ? text.ok : headline;
   const answer = isValue ? valueText(context, record.service, op.key, seen) : done;
-  // It is neither ticked nor crossed, since the picture does not show what is wrong with it.
+  // Show an anomaly without a tick or a cross if the diagram does not contain its cause.
   if (anomaly && !request.isExplained) return { text: answer, kind: 'note' };
-  const isSaid = isValue && anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
+  const isCoveredByVerdict = isValue && anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
   if (anomaly) {
     const name = request.isAtRisk ? context.words.outcomes.result.atRisk : text.anomalies[anomaly];
-    return { text: `✕\u00a0${answer}${isSaid ? '' : `, ${name}`}`, kind: 'wrong' };
+    return { text: `✕\u00a0${answer}${isCoveredByVerdict ? '' : `, ${name}`}`, kind: 'wrong' };
   }
   if (request.isAgreed) return { text: `=\u00a0${answer}`, kind: 'note' };
   if (isValue) return { text: answer, kind: 'value', colour: write };
@@ -146,6 +170,10 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
     : { text: answer, kind: 'note' };
 }
 
+/**
+ * Returns the chips that show a request's result. A second chip may add the correct value, the
+ * latency, or how many replicas have the write.
+ */
 export function resultChips(
   context: DiagramWords,
   diagram: Diagram,
@@ -173,7 +201,10 @@ export function resultChips(
   return isPartial ? [chip, { text: context.text.copies(count, total), kind: 'note' }] : [chip];
 }
 
-/** A stamp that was raised just above the one before it would otherwise look the same. */
+/**
+ * Formats a write's timestamp. A timestamp less than 1 ms after the previous one would look the
+ * same when rounded, so it is shown as the previous timestamp plus some microseconds.
+ */
 function stampText(stamp: Micros, before: Micros | null): string {
   const isRaised = before !== null && stamp > before && stamp - before < 1000;
   return isRaised ? `${moment(before)} + ${stamp - before}\u00a0µs` : moment(stamp);
@@ -191,6 +222,7 @@ function faultText({ words, text }: DiagramWords, diagram: Diagram, fault: Diagr
   return kind === 'crash' && fault.from === diagram.from ? text.roles.down : text.faults[kind];
 }
 
+/** Returns the chips that label a mark. */
 export function markChips(context: DiagramWords, diagram: Diagram, mark: DiagramMark): Chip[] {
   const { text, isBrief } = context;
   const chip = (kind: Chip['kind'], ...parts: (string | false)[]): Chip[] => [
@@ -248,7 +280,8 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
       );
     case 'reaches': {
       const { gathered, lacksLeader } = mark;
-      // The only voter is the primary of asynchronous replication.
+      // A quorum of one means asynchronous replication, so report that the primary cannot be
+      // reached.
       if (gathered.of === 1) return chip('bad', text.noLeader);
       if (lacksLeader && gathered.have >= gathered.need) return chip('bad', text.knowsNoLeader);
       return chip('bad', text[isBrief ? 'needs' : 'reaches'](gathered));
@@ -280,23 +313,28 @@ const isMinor = (mark: DiagramMark): boolean =>
   ) ||
   (mark.is === 'value' && mark.isRepeat);
 
-/** A label for each moment of a lane that has marks, and two for each request. */
+/**
+ * Returns all labels of the diagram, sorted by time. Marks at the same time on the same lane share
+ * one label. Each request has a label for its name and, once it has finished, a label for its
+ * result.
+ */
 export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   const { lanes, marks, requests, from, until } = diagram;
-  const leaders = lanes.flatMap((one, lane): DiagramMark[] => {
-    const { role, term = 0 } = one.states[0] ?? {};
+  const leaders = lanes.flatMap((current, lane): DiagramMark[] => {
+    const { role, term = 0 } = current.states[0] ?? {};
     const isContested = marks.some(({ is }) => is === 'leads');
-    const isMarked = role === 'leader' && (isContested || !lastingRole(one)) && !one.standing;
+    const isMarked = role === 'leader' && (isContested || !lastingRole(current)) && !current.standing;
     return isMarked ? [{ is: 'leads', term, isPromoted: false, after: null, lane, at: from }] : [];
   });
   const hasValues = requests.length > 0 || lanes.some(({ kind }) => kind === 'client');
   const byMoment = new Map<string, Label>();
   for (const mark of [...leaders, ...marks]) {
     const { lane, at, is } = mark;
-    // An election is not about the values, and its standings say what each replica is.
-    const isSaid =
+    // Skip election marks on a lane whose election state is shown at its end. Also skip values in a
+    // diagram that has no requests or clients, since such a diagram is only about an election.
+    const isShownAtLaneEnd =
       lanes[lane]!.standing && ['stands', 'leads', 'refuses', 'stepsDown'].includes(is);
-    const chips = (is === 'value' && !hasValues) || isSaid ? [] : markChips(context, diagram, mark);
+    const chips = (is === 'value' && !hasValues) || isShownAtLaneEnd ? [] : markChips(context, diagram, mark);
     const { chips: earlier = [], isMinor: wasMinor = true } = byMoment.get(`${lane} ${at}`) ?? {};
     if (chips.length === 0) continue;
     const label = { lane, at, chips: [...earlier, ...chips], isMinor: wasMinor && isMinor(mark) };
@@ -304,7 +342,7 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   }
   const ofRequests = requests.flatMap((request, index): Label[] => {
     const { lane, record, stamp } = request;
-    const before = requests.slice(0, index).findLast((one) => one.stamp !== null)?.stamp ?? null;
+    const before = requests.slice(0, index).findLast((earlier) => earlier.stamp !== null)?.stamp ?? null;
     const names = [
       requestName(context, diagram, request),
       ...(stamp === null ? [] : [context.text.stamp(stampText(stamp, before))]),

@@ -1,29 +1,47 @@
-/** Lays a diagram out. Positions are in em: `along` the time axis, and `across` the lanes. */
+/**
+ * Computes the positions of a space-time diagram's labels and message arrows.
+ *
+ * First each label's size is estimated. Then the time axis is built. By default it is not to scale:
+ * events are evenly spaced, with extra room wherever a label needs it, so labels on a lane cannot
+ * overlap. On an axis that is drawn to scale, overlapping labels are dropped or shifted instead.
+ * Finally the arrows are attached to the lanes.
+ *
+ * Positions are in em, and do not depend on the direction of time: `along` is measured along the
+ * time axis, and `across` across the lanes.
+ */
 import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
 import { evenAxis, trueAxis } from './axis.ts';
 import type { Axis, Distance } from './axis.ts';
 import type { Label } from './labels.ts';
 import { CHIP_HEIGHT, sizeOf } from './measure.ts';
 
+/** The space that is available to a diagram, and how its time axis is drawn. */
 export interface Space {
-  /** Where time runs. */
+  /** The direction in which time runs. */
   readonly direction: 'right' | 'down';
+  /** The length of the time axis. */
   readonly length: number;
   /** The distance between two lanes. */
   readonly pitch: number;
-  /** Makes the axis true, and this long. */
+  /** If set, the time axis is drawn to scale and covers this duration. */
   readonly span?: Micros | undefined;
-  /** The span takes exactly the whole axis, because something else is aligned with it. */
+  /**
+   * True if `span` must fill the whole axis, without margins for labels, because another element is
+   * aligned with the axis.
+   */
   readonly isFlush?: boolean | undefined;
 }
 
 export type Point = readonly [along: number, across: number];
 
 interface PlacedLabel extends Label {
-  /** Where it begins on the axis, and how much it takes in each direction. */
+  /** The position on the time axis at which the label begins. */
   readonly start: number;
+  /** The label's size along the time axis. */
   readonly length: number;
+  /** The label's size across the lanes. */
   readonly breadth: number;
+  /** The width at which the label's text wraps, or null if it does not wrap. */
   readonly wrapsAt: number | null;
 }
 
@@ -34,44 +52,52 @@ export interface PlacedMessage {
 }
 
 export interface Layout extends Space, Axis {
-  /** True for a stretch of the axis that is too far out of view to be drawn. */
+  /**
+   * Returns true if a part of the axis is so far outside the viewport that it need not be drawn.
+   */
   readonly isFar?: (start: number, end: number) => boolean;
+  /** Returns the position of a lane's centre line, measured across the lanes. */
   readonly acrossOf: (lane: number) => number;
-  /** Where whatever still lasts is drawn to. */
+  /** The position of the current time. Anything that is still in progress is drawn up to here. */
   readonly now: number;
   readonly labels: readonly PlacedLabel[];
   readonly messages: readonly PlacedMessage[];
 }
 
 const GAP = 0.25;
-const LONG = 6;
-const TWO_LINES = 2.9;
-/** A message that has only just left would hide what its sender did. */
-const LEAST_PROGRESS = 0.06;
-/** No message is drawn as if it took no time. */
+/** The width above which a label is wrapped onto two lines, if there is room. */
+const WRAP_WIDTH = 6;
+const TWO_LINES_HEIGHT = 2.9;
+/**
+ * The share of its journey that a message in flight must have covered to be drawn. A message that
+ * has only just left would hide the label at its sender.
+ */
+const MIN_PROGRESS = 0.06;
+/** The minimum length of an arrow along the time axis, so that no message seems to take no time. */
 const SLANT = 0.55;
-/** Half a request's bar, across. */
+/** Half the thickness of a request's bar, for each direction of time. */
 export const BAR = { right: CHIP_HEIGHT / 2, down: 0.3 };
 
 interface SizedLabel extends Omit<PlacedLabel, 'start'> {
-  /** How far it begins before its moment. */
+  /** How far before the position of its time the label begins. */
   readonly lead: number;
 }
 
-function sized(label: Label, { from }: Diagram, { direction, pitch }: Space): SizedLabel {
+function measureLabel(label: Label, { from }: Diagram, { direction, pitch }: Space): SizedLabel {
   const isDown = direction === 'down';
   const whole = sizeOf(label.chips).width;
-  // Between lanes that are far enough apart, a long note takes two lines and less of the axis.
-  const isBroken = pitch >= TWO_LINES && label.of !== 'start' && whole > LONG;
+  // If the lanes are far enough apart, wrap a long label onto two lines, so that it takes less of
+  // the axis.
+  const isWrapped = pitch >= TWO_LINES_HEIGHT && label.of !== 'start' && whole > WRAP_WIDTH;
   const limits = isDown
     ? [pitch - 0.1]
-    : isBroken
+    : isWrapped
       ? [0.5, 0.6, 0.7, 0.8].map((share) => share * whole)
       : [];
   const limit =
-    limits.find((one) => isDown || sizeOf(label.chips, one).height <= TWO_LINES) ?? Infinity;
+    limits.find((candidate) => isDown || sizeOf(label.chips, candidate).height <= TWO_LINES_HEIGHT) ?? Infinity;
   const { width, height } = sizeOf(label.chips, limit);
-  // A label that wraps takes all the width that it may.
+  // A wrapped label is as wide as its limit, even if its lines are shorter.
   const wrapsAt = limit === Infinity ? null : Math.max(width, limit);
   const [length, breadth] = isDown ? [height, width] : [wrapsAt ?? width, height];
   const isCentred = label.chips.length === 1 && ['value', 'stored'].includes(label.chips[0]!.kind);
@@ -89,6 +115,7 @@ function sized(label: Label, { from }: Diagram, { direction, pitch }: Space): Si
   };
 }
 
+/** Builds an evenly spaced axis that leaves enough room for every label, arrow and fault. */
 function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: number): Axis {
   const { from, until, messages, faults, lanes } = diagram;
   const distances: Distance[] = [];
@@ -102,7 +129,8 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
       [at, Infinity, length - lead],
     );
     latest[lane] = label;
-    // A wrong answer is filled, and would hide the next arrow that crosses its lane.
+    // The label of a wrong result has an opaque background, so move the next arrow that crosses its
+    // lane past the label.
     const crossing =
       label.chips[0]?.kind === 'wrong' &&
       messages.find(
@@ -110,7 +138,8 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
       );
     if (crossing) distances.push([at, crossing.sentAt, length - lead]);
   }
-  // Nothing happens beside the first values, which are those of before the beginning.
+  // Leave room at the start for the labels of the initial values, so that no event is drawn next to
+  // them.
   const opening = Math.max(
     0,
     ...labels.map(({ at, length }) => (at === from ? Math.min(length, 3.5) + GAP : 0)),
@@ -133,10 +162,11 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
   return evenAxis(times, [...distances, [from, times.find((at) => at > from)!, opening]], space);
 }
 
-function trueAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: Space): Axis {
+function toScaleAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: Space): Axis {
   const { length, span = 1, isFlush } = space;
   if (isFlush) return trueAxis(from, span, [0, length, length]);
-  // The first values and the last answer stand outside the span.
+  // Leave margins before and after the span, for the labels of the initial values and of the last
+  // result.
   const start = Math.max(
     0,
     ...labels.map((label) => (label.at === from ? Math.min(label.length, 4.5) : 0)),
@@ -148,8 +178,11 @@ function trueAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: Spa
   return trueAxis(from, span, [start, Math.max(length / 2, Math.min(length, ...ends)), length]);
 }
 
-/** On a true axis labels may meet. A minor one then gives way, and any other moves aside. */
-function placed(labels: readonly SizedLabel[], axis: Axis, { direction }: Space, from: Micros) {
+/**
+ * Positions the labels on the axis. On an axis that is drawn to scale, labels can overlap. A minor
+ * label is then dropped, and any other label is shifted.
+ */
+function placeLabels(labels: readonly SizedLabel[], axis: Axis, { direction }: Space, from: Micros) {
   const lanes: PlacedLabel[][] = [];
   for (const { lead, ...label } of labels) {
     const own = (lanes[label.lane] ??= []);
@@ -158,13 +191,15 @@ function placed(labels: readonly SizedLabel[], axis: Axis, { direction }: Space,
     if (label.of === 'start' && direction === 'right') {
       const { outcome, finishedAt } = label.request!.record;
       const bar = axis.positionOf(outcome ? finishedAt : Infinity) - start;
-      // A name that is longer than its bar stands before it, or else after it.
+      // If a request's name is longer than its bar, put the name before the bar if there is room,
+      // and otherwise after it.
       if (bar < label.length - 0.5) start += start - label.length >= free() ? -label.length : bar;
     }
     if (start < free() - 0.01 && label.isMinor) continue;
     while (start < free() - 0.01 && own.at(-1)?.isMinor) own.pop();
     own.push({ ...label, start: Math.max(start, free()) });
   }
+  // Go backwards through each lane, and move back any labels that extend past the end of the axis.
   for (const own of lanes.filter(Boolean))
     for (let [at, end] = [own.length - 1, axis.length]; at >= 0; at--) {
       end = Math.min(own[at]!.start, end - own[at]!.length);
@@ -173,7 +208,10 @@ function placed(labels: readonly SizedLabel[], axis: Axis, { direction }: Space,
   return lanes.flat();
 }
 
-/** Where a message that never arrives stops: at the cut that it cannot cross, or else on the way. */
+/**
+ * Returns where the arrow of a lost message ends, as a fractional lane index. The arrow ends at the
+ * partition that the message cannot cross, or otherwise shortly before the receiver.
+ */
 function stopOf({ faults }: Diagram, { from, to, end, endsAt }: DiagramMessage): number {
   const toward = Math.sign(to - from);
   const cuts = faults
@@ -188,21 +226,25 @@ function stopOf({ faults }: Diagram, { from, to, end, endsAt }: DiagramMessage):
   return (isAtReceiver ? undefined : cuts[0]) ?? to - toward * (isAtReceiver ? 0.3 : 0.5);
 }
 
+/** Lays out a diagram and its labels in the given space. */
 export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space): Layout {
   const { direction, pitch, span } = space;
-  const sizes = all.map((label) => sized(label, diagram, space));
-  const axis = span ? trueAxisOf(diagram, sizes, space) : evenAxisOf(diagram, sizes, space.length);
-  const labels = placed(sizes, axis, space, diagram.from);
+  const sizes = all.map((label) => measureLabel(label, diagram, space));
+  const axis = span ? toScaleAxisOf(diagram, sizes, space) : evenAxisOf(diagram, sizes, space.length);
+  const labels = placeLabels(sizes, axis, space, diagram.from);
   const acrossOf = (lane: number): number => (lane + 0.5) * pitch;
   const now = span ? axis.positionOf(diagram.until) : axis.length;
-  /** An arrow begins and ends at the edge of whatever stands on the lane. */
+  /**
+   * Returns the point at which an arrow meets a lane: the edge of the label or request bar there,
+   * or else the lane's line.
+   */
   const edgeOf = (lane: number, along: number, toward: number): Point => {
     const label = labels.find(
-      (one) =>
-        one.lane === lane &&
-        one.of === 'mark' &&
-        one.start <= along &&
-        along <= one.start + one.length,
+      (candidate) =>
+        candidate.lane === lane &&
+        candidate.of === 'mark' &&
+        candidate.start <= along &&
+        along <= candidate.start + candidate.length,
     );
     const half = label
       ? label.breadth / 2
@@ -215,7 +257,7 @@ export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space):
   const progressOf = ({ sentAt, endsAt }: DiagramMessage): number =>
     Math.min(0.95, (diagram.until - sentAt) / Math.max(1, endsAt - sentAt));
   const visible = diagram.messages.filter(
-    (message) => message.end !== 'flying' || progressOf(message) >= LEAST_PROGRESS,
+    (message) => message.end !== 'flying' || progressOf(message) >= MIN_PROGRESS,
   );
   const messages = visible.map((message): PlacedMessage => {
     const { from, to, sentAt, endsAt, end } = message;
@@ -236,7 +278,8 @@ export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space):
       );
       return { message, start, end: [along, acrossOf(stopOf(diagram, message))] };
     }
-    // It waits beside its receiver's lane, and each further one a little farther from it.
+    // A waiting message is drawn next to its receiver's lane. Several waiting messages are offset
+    // from each other, so that they do not overlap.
     const gap = to - toward / 2;
     const before = waiting.get(gap) ?? 0;
     waiting.set(gap, before + 1);

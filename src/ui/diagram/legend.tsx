@@ -1,4 +1,7 @@
-/** Names the kinds of line that some diagrams have, and their axis. */
+/**
+ * The legend of a space-time diagram. It explains the kinds of line that occur in the diagram, and
+ * the time axis.
+ */
 import type { Diagram, Micros } from '../../engine/internal.ts';
 import { duration } from '../text/format.ts';
 import { FLAG } from '../log-grid/cell.tsx';
@@ -40,7 +43,7 @@ export function Legend(props: {
     </span>
   );
   const cross = 'M9 1l8 8m0-8l-8 8';
-  const folded = diagrams.reduce((sum, one) => sum + one.folded, 0);
+  const folded = diagrams.reduce((sum, diagram) => sum + diagram.folded, 0);
   return (
     <p className="diagram-legend" aria-hidden="true">
       {NAMED.filter((kind) => messages.some((message) => message.kind === kind)).map((kind) =>
@@ -70,7 +73,8 @@ export function Legend(props: {
       {(['stored', 'log'] as const)
         .filter((is) => marks.has(is))
         .map((is) => (
-          // It keeps its place, since the legend's height decides how much the diagram says.
+          // Hide the unused entry instead of removing it. The legend's height affects which labels
+          // fit in the diagram, so the height must not depend on those labels.
           <span
             key={is}
             style={is === 'stored' && !props.hasStored ? { visibility: 'hidden' } : {}}

@@ -1,4 +1,7 @@
-/** Estimates the room that a label takes, in em. Asking the browser would cost a layout for each size that is tried. */
+/**
+ * Estimates the size of a diagram's labels, in em. Measuring them in the browser would force a
+ * layout for every font size that is tried.
+ */
 import type { Chip } from './labels.ts';
 
 const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
@@ -8,15 +11,15 @@ const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
   [/[mwMW✕✓…]/, 0.84],
   [/[A-Z\p{Script_Extensions=Devanagari}]/u, 0.64],
 ];
-const USUAL = 0.54;
+const DEFAULT_LETTER_WIDTH = 0.54;
 export const LINE = 1.15;
 const PADDING = 0.7;
 export const CHIP_HEIGHT = 1.35;
 
-const known = new Map<string, number>();
+const widthCache = new Map<string, number>();
 const widthOfLetter = (letter: string): number => {
-  if (!known.has(letter)) known.set(letter, WIDTHS.find(([one]) => one.test(letter))?.[1] ?? USUAL);
-  return known.get(letter)!;
+  if (!widthCache.has(letter)) widthCache.set(letter, WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? DEFAULT_LETTER_WIDTH);
+  return widthCache.get(letter)!;
 };
 
 export const textWidth = (text: string): number =>
@@ -27,7 +30,10 @@ export interface Size {
   readonly height: number;
 }
 
-/** The size of a text that wraps at `limit`. A longer word sticks out. */
+/**
+ * Returns the size of a text that wraps at the width `limit`. A single word can be wider than the
+ * limit.
+ */
 export function wrapped(text: string, limit: number): Size {
   const lines: number[] = [];
   for (const word of text.split(' ')) {
@@ -38,7 +44,10 @@ export function wrapped(text: string, limit: number): Size {
   return { width: Math.max(...lines), height: lines.length * LINE };
 }
 
-/** Chips stand in a row, and start another at `limit`. */
+/**
+ * Returns the size of a label whose chips (small boxes of text) are placed in a row, wrapping at
+ * the width `limit`.
+ */
 export function sizeOf(chips: readonly Chip[], limit = Infinity): Size {
   const rows: Size[] = [];
   for (const { text, kind } of chips) {

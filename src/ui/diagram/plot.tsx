@@ -1,4 +1,8 @@
-/** Draws one diagram between its lanes' names and their ends. It fills its parent, and scales if that has another size. */
+/**
+ * Draws the plot area of a space-time diagram: the lanes, the request bars, the message arrows and
+ * the labels. The lanes' names are drawn elsewhere. The plot fills its parent, and scales if the
+ * parent's size differs from the layout's.
+ */
 import type { CSSProperties, ReactNode } from 'react';
 import type { Diagram, DiagramPart } from '../../engine/internal.ts';
 import { duration } from '../text/format.ts';
@@ -11,7 +15,7 @@ import './diagram.css';
 
 export interface Selection {
   readonly selected?: DiagramPart | null | undefined;
-  /** How each message is related to the selected part, by its id. */
+  /** How each message is related to the selected message or request, by message id. */
   readonly related?: Readonly<Record<number, string>> | undefined;
   readonly onSelect?: ((part: DiagramPart) => void) | undefined;
 }
@@ -20,16 +24,23 @@ interface Props extends Selection {
   readonly context: DiagramWords;
   readonly diagram: Diagram;
   readonly layout: Layout;
-  /** Lanes that stand out. */
+  /** The ids of the lanes to highlight. */
   readonly marked?: readonly string[] | undefined;
   readonly children?: ReactNode;
 }
 
 const COLOURS = 3;
+/**
+ * Maps the number of a write or a Raft term to one of the diagram's colours, counted from 1.
+ * Returns undefined for 0.
+ */
 export const colourOf = (number = 0) => (number > 0 ? 1 + ((number - 1) % COLOURS) : undefined);
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
-/** Converts a layout's positions into the picture's. */
+/**
+ * Returns the plot's size, and functions that convert layout points (along the time axis, across
+ * the lanes) into SVG coordinates and CSS positions.
+ */
 export function geometryOf({ direction, length, pitch }: Layout, { lanes }: Diagram) {
   const xy = ([along, across]: Point): Point =>
     direction === 'down' ? [across, along] : [along, across];
@@ -57,9 +68,13 @@ export function Chips({ chips }: { readonly chips: readonly Chip[] }) {
   ));
 }
 
-const HEAD = 0.45;
-const CUT_NAME = 4;
+const ARROWHEAD_LENGTH = 0.45;
+const PARTITION_LABEL_LENGTH = 4;
 
+/**
+ * Returns the SVG path for the tip of an arrow: an arrowhead if the message arrived, a diamond if
+ * it is in flight, and a cross if it was lost.
+ */
 function headOf({ message, start, end: [x, y] }: PlacedMessage, { path }: Geometry): string {
   const { end } = message;
   if (end === 'waiting') return '';
@@ -71,8 +86,8 @@ function headOf({ message, start, end: [x, y] }: PlacedMessage, { path }: Geomet
   }
   const angle = Math.atan2(y - start[1], x - start[0]);
   const barb = (turn: number): Point => [
-    x - HEAD * Math.cos(angle + turn),
-    y - HEAD * Math.sin(angle + turn),
+    x - ARROWHEAD_LENGTH * Math.cos(angle + turn),
+    y - ARROWHEAD_LENGTH * Math.sin(angle + turn),
   ];
   return `M${path(barb(0.38), [x, y], barb(-0.38))}Z`;
 }
@@ -173,7 +188,8 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
     if (layout.isFar?.(start, end)) return null;
     const near = acrossOf(lane) - BAR[direction];
     const far = acrossOf(lane) + BAR[direction];
-    // Where time runs down, the line would strike through the request's name.
+    // Connect a read that went back in time to the earlier read that saw a newer value. Skip this
+    // when time runs down, because the line would strike through the request's name.
     const earlier =
       !context.hidesResults &&
       direction === 'right' &&
@@ -199,7 +215,10 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
   });
 }
 
-/** Its sentences are its alternative, and the way to its parts by keyboard. */
+/**
+ * Draws the plot. The drawing is hidden from screen readers, which get the diagram as a list of
+ * sentences instead. Keyboard selection follows the order of those sentences.
+ */
 export function Plot(props: Props) {
   const { context, diagram, layout, marked, selected } = props;
   const { direction, pitch, acrossOf } = layout;
@@ -210,9 +229,9 @@ export function Plot(props: Props) {
       : undefined;
   const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
   const isRoomy = direction === 'right' && pitch >= 3.6;
-  // The name of a cut stands at its end, unless a message is lost there.
+  // Label a partition at the end of its line, unless the cross of a lost message is in the way.
   const isEndFree = layout.messages.every(
-    ({ message, end }) => message.end !== 'cut' || end[0] < layout.length - CUT_NAME,
+    ({ message, end }) => message.end !== 'cut' || end[0] < layout.length - PARTITION_LABEL_LENGTH,
   );
   const cuts = diagram.faults.filter(
     ({ kind, until }) => kind === 'partition' && until === null && isEndFree,
@@ -223,7 +242,10 @@ export function Plot(props: Props) {
       data-direction={direction}
       data-dimmed={selected ? '' : undefined}
     >
-      {/* Removing a focused button forces a layout, which is cheap only before the drawing has changed. */}
+      {/*
+       * Render the controls before the drawing. Removing a focused button forces a layout, which is
+       * cheap only if React has not yet changed the drawing.
+       */}
       {props.children}
       <svg
         viewBox={`0 0 ${geometry.width} ${geometry.height}`}
@@ -243,7 +265,8 @@ export function Plot(props: Props) {
             className="diagram-label"
             data-of={of}
             style={{
-              // A label keeps its distance from its moment in em, so that it holds in a picture of another size.
+              // Position the label by its time in percent, plus an offset in em, so that it stays
+              // in place when the plot is scaled.
               ...geometry.at([anchorOf(at), acrossOf(lane)]),
               [direction === 'down' ? 'marginTop' : 'marginLeft']:
                 `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,

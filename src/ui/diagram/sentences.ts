@@ -1,4 +1,7 @@
-/** A diagram as sentences in order of time, for screen readers and for its table. */
+/**
+ * Describes a space-time diagram as sentences in time order, for screen readers and for the
+ * diagram's table view.
+ */
 import type { Diagram, DiagramMark, DiagramPart, Micros } from '../../engine/internal.ts';
 import { list } from '../text/format.ts';
 import { laneName, markChips, requestName, resultChips } from './labels.ts';
@@ -7,7 +10,7 @@ import type { Chip, DiagramWords } from './labels.ts';
 export interface Sentence {
   readonly at: Micros;
   readonly text: string;
-  /** What it is about, if that can be selected. */
+  /** The message or request that the sentence describes, if the user can select it. */
   readonly part?: DiagramPart;
 }
 
@@ -24,12 +27,15 @@ export function sentencesOf(context: DiagramWords, diagram: Diagram): Sentence[]
     if (mark.is === 'leads') return said || context.text.roles.leader;
     return mark.is === 'stored' ? text.stores(said) : mark.is === 'log' ? text.log(said) : said;
   };
-  /** The replicas from `lane` on, in one direction, up to the next partition that begins at `at`. */
+  /**
+   * Lists the names of the replicas on one side of a partition that begins at time `at`. The side
+   * starts at `lane` and extends in the direction `step` (1 or -1), up to the next such partition.
+   */
   const sideOf = (lane: number, step: number, at: Micros): string => {
-    const isLast = (one: number) =>
+    const isLast = (index: number) =>
       faults.some(
         (cut) =>
-          cut.kind === 'partition' && cut.from === at && cut.lane === Math.min(one, one + step),
+          cut.kind === 'partition' && cut.from === at && cut.lane === Math.min(index, index + step),
       );
     const side = [lane];
     while (!isLast(side.at(-1)!) && (lanes[side.at(-1)! + step]?.kind ?? 'client') !== 'client')
@@ -37,7 +43,8 @@ export function sentencesOf(context: DiagramWords, diagram: Diagram): Sentence[]
     return list(side.sort((a, b) => a - b).map(nameOf), context.words.and);
   };
   const partOf = (id: number) => ({ part: { kind: 'request', id } }) as const;
-  // Of the things that happen at one instant, the cause comes first.
+  // The sort is stable, so listing causes before effects here orders the events that have the same
+  // time.
   return [
     ...faults.flatMap(({ kind, lane, from, until: end }): Sentence[] =>
       kind === 'partition'

@@ -1,4 +1,4 @@
-/** The diagram of the run on screen, and the words to draw it with. */
+/** Hooks that provide the space-time diagram of the run on screen, and the text for its labels. */
 import { useMemo, useState } from 'react';
 import type { DiagramSnapshot, DiagramView } from '../../engine/internal.ts';
 import { useApp, useMessages } from '../kit/context.ts';
@@ -14,7 +14,11 @@ export function useDiagramWords(showsTimes = false): DiagramWords | null {
   return useMemo(() => text && { words, text, showsTimes }, [words, text, showsTimes]);
 }
 
-/** The last one stays until the next is there, so that neither playing nor selecting flickers. */
+/**
+ * Requests a diagram of the run on screen from the worker, and returns it. The previous diagram is
+ * returned until the new one arrives, so that the picture does not flicker during playback or when
+ * the selection changes.
+ */
 export function useDiagram(view: Omit<DiagramView, 'view'>): DiagramSnapshot | null {
   const { service, key } = focusOf(useApp((state) => state.scenario));
   const request = JSON.stringify({ mechanism: { view: 'diagram', ...view }, service, key });

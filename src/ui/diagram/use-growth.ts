@@ -1,14 +1,24 @@
-/** For a diagram that grows: keeps its end in view, and tells which part of a long one is worth drawing. */
+/**
+ * Supports a space-time diagram that is extended step by step. It keeps the diagram scrolled to its
+ * end, and skips drawing the parts that are far outside the viewport.
+ */
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import type { Fit } from './fit.ts';
 import type { Layout } from './layout.ts';
 import type { Size } from './measure.ts';
 
-/** How many boxes' lengths are drawn before and after the one in view, so that scrolling meets no gap. */
+/**
+ * How much is drawn before and after the visible part, in viewport lengths, so that scrolling does
+ * not reveal a gap.
+ */
 const MARGIN = 0.75;
 
-/** `area` holds the element that scrolls. Returns a function that leaves out of a layout what is far out of view. */
+/**
+ * Scrolls the first child of `area` to its end whenever `fit` changes. Returns a function that
+ * removes from a layout the labels and messages that are far outside the viewport. If `fit` is
+ * null, the hook does nothing.
+ */
 export function useGrowth(area: RefObject<HTMLElement | null>, box: Size, fit: Fit | null) {
   const [boxesBack, setBoxesBack] = useState(0);
   const isDown = fit?.layouts[0]?.direction === 'down';

@@ -6,8 +6,9 @@ import { isPair } from '../wording/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * Says whether messages from host `from` reach host `to` and, if not, why. Blocked or held messages are reported ahead
- * of a cut link or a crash, because healing the link or restarting the host does not clear them.
+ * Returns whether messages from host `from` reach host `to` and, if not, why. Blocked or held
+ * messages take precedence over a cut link or a crash, because healing the link or restarting the
+ * host does not clear them.
  */
 export function linkStateBetween(
   { faults, groups }: Network,
@@ -38,10 +39,10 @@ export function hostIsolation(
   hosts: readonly string[],
 ): HostIsolation {
   const total = hosts.filter((other) => other !== host).length;
-  const unheard = faults.blocked.filter(([from]) => from === host).length;
-  const unhearing = faults.blocked.filter(([, to]) => to === host).length;
-  if (total === 0 || unheard + unhearing === 0) return { kind: 'none' };
-  if (unheard === total) return { kind: unhearing === total ? 'isolated' : 'cannotSend' };
-  if (unhearing === total) return { kind: 'cannotReceive' };
-  return unheard === 0 ? { kind: 'none' } : { kind: 'partly-blocked', count: unheard, total };
+  const blockedOutgoing = faults.blocked.filter(([from]) => from === host).length;
+  const blockedIncoming = faults.blocked.filter(([, to]) => to === host).length;
+  if (total === 0 || blockedOutgoing + blockedIncoming === 0) return { kind: 'none' };
+  if (blockedOutgoing === total) return { kind: blockedIncoming === total ? 'isolated' : 'cannotSend' };
+  if (blockedIncoming === total) return { kind: 'cannotReceive' };
+  return blockedOutgoing === 0 ? { kind: 'none' } : { kind: 'partly-blocked', count: blockedOutgoing, total };
 }

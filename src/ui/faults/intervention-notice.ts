@@ -3,7 +3,10 @@ import { interventionNoticeText as noticeOfDeed } from '../wording/intervention-
 import { messageText } from '../wording/message-intervention-text.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 
-/** The notice shown when an intervention targets a message that is never sent, e.g. after a change of mode. */
+/**
+ * Returns the notice for an intervention that targets a message that is never sent, e.g. after a
+ * change of mode.
+ */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',
   parameters: { inVain: 1 },

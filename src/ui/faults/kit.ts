@@ -1,4 +1,7 @@
-/** A lazy-loaded chunk, fetched when the user first injects a fault other than a link cut. */
+/**
+ * The entry point of a lazily loaded chunk, which is fetched when the user first injects a fault
+ * other than a link cut.
+ */
 export { faultNoticeText } from './intervention-notice.ts';
 export { faultMapLayers } from './layers.tsx';
 export { faultTextContext } from '../wording/fault-text-context.ts';

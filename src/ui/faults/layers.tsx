@@ -17,7 +17,9 @@ import { hostsNow } from './use-fault-panel-context.ts';
 import type { CableDelays } from '../kit/screen.ts';
 
 interface FaultLayers extends MapLayers {
-  /** The host's faults, for its accessible label; '' if there are none. */
+  /**
+   * Returns a description of the host's faults for its accessible label, or '' if there are none.
+   */
   readonly hostFaultsText: (host: string) => string;
   readonly cableFaultsText: (fibre: string) => string;
   readonly faultKeywordsOf: (fibre: { id: string; a: string; b: string }) => string;
@@ -29,13 +31,20 @@ interface FaultLayers extends MapLayers {
   readonly cableMenuLabel: (fibre: string) => string;
 }
 
+/**
+ * Returns everything that fault injection adds to the map: the overlays that draw faults, the fault
+ * texts, and the menus of hosts, cables and clients.
+ */
 export function faultMapLayers(props: {
   readonly app: App;
   readonly words: Messages;
   readonly text: FaultMessages;
   readonly state: Pick<State, 'scenario' | 'summary' | 'panel'>;
   readonly replicas: readonly ReplicaFrame[];
-  /** Duration of the storm (a draggable area of message loss) that the user is placing, or null. */
+  /**
+   * The duration of the storm (a draggable area of message loss) that the user is placing, or null
+   * if no storm is being placed.
+   */
   readonly pendingStormDuration: number | null;
   readonly cableDelays?: CableDelays | undefined;
   readonly onStormGone: () => void;
@@ -50,7 +59,7 @@ export function faultMapLayers(props: {
   const context = faultTextContext(words, text, scenario);
   const hosts = hostsNow(context, summary, props.replicas);
   const intervene = app.actions.intervene;
-  const tapping = {
+  const menuContext = {
     textContext: context,
     summary,
     hosts,
@@ -89,9 +98,9 @@ export function faultMapLayers(props: {
       linkFaultTexts(context, summary, fibre).join(', ') || (cableDelays?.[fibre]?.tag ?? ''),
     faultKeywordsOf: (fibre) =>
       `${cableDelays?.[fibre.id]?.isSlow ? 'slow' : ''} ${strainOf(summary, fibre)}`.trim(),
-    hostActions: (host) => replicaActions(tapping, host),
-    cableActions: (fibre) => linkActions(tapping, fibre),
-    clientActions: (client) => clientMoveActions(tapping, client),
+    hostActions: (host) => replicaActions(menuContext, host),
+    cableActions: (fibre) => linkActions(menuContext, fibre),
+    clientActions: (client) => clientMoveActions(menuContext, client),
     clientMenuLabel: (client) => text.phone.menu({ clientName: personName(words, client) }),
     hostMenuLabel: (host) => text.menu({ targetName: context.hostName(host) }),
     cableMenuLabel: (fibre) => text.menu({ targetName: context.cableName(fibre) }),

@@ -34,7 +34,7 @@ export function CableMarks({ layout, textContext, summary }: MarksProps) {
       {layout.cables.map((curve) =>
         faults.fibres[curve.fibre]?.stormUntil != null &&
         cutPositions[curve.fibre] === undefined ? (
-          <Stormy key={curve.fibre} curve={curve} layout={layout} />
+          <StormWaves key={curve.fibre} curve={curve} layout={layout} />
         ) : null,
       )}
       <BlockedDirections layout={layout} textContext={textContext} summary={summary} />
@@ -42,7 +42,7 @@ export function CableMarks({ layout, textContext, summary }: MarksProps) {
   );
 }
 
-function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
+function StormWaves({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
   const wave = wavePath(curve, layout.unitPx);
   return (
     <g className="map-storm">
@@ -67,23 +67,27 @@ function collapseOneWayCuts(
   return scenario.cuts.reduce((pairs, cut) => {
     const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
     if (own.length === 0 || !own.every((pair) => pairs.some(isPair(...pair)))) return pairs;
-    // A cable may end at a junction that has no host, so follow the links that the cut leaves whole.
-    const unheard = new Set(
+    // Find all sites on the side whose messages are blocked. A cable may end at a junction that has
+    // no host, so also follow the links that are not part of the cut.
+    const blockedSites = new Set(
       scenario.hosts.filter(({ id }) => cut.groups[0]!.hosts.includes(id)).map(({ site }) => site),
     );
-    for (const site of unheard)
+    for (const site of blockedSites)
       for (const { id, a, b } of scenario.fibres)
-        if (!cut.fibres.includes(id) && (a === site || b === site)) unheard.add(a).add(b);
+        if (!cut.fibres.includes(id) && (a === site || b === site)) blockedSites.add(a).add(b);
     const cables = layout.cables
       .filter(({ fibre }) => cut.fibres.includes(fibre))
       .map(({ fibre, a, b }): Pair =>
-        unheard.has(scenario.fibres.find(({ id }) => id === fibre)!.a) ? [a, b] : [b, a],
+        blockedSites.has(scenario.fibres.find(({ id }) => id === fibre)!.a) ? [a, b] : [b, a],
       );
     return [...pairs.filter((pair) => !own.some(isPair(...pair))), ...cables];
   }, blocked);
 }
 
-/** True if every path between a pair crosses a link that is marked as blocked, so that it needs no line of its own. */
+/**
+ * Returns true if every path between the two hosts crosses a link that is already marked as
+ * blocked. Such a pair needs no line of its own.
+ */
 function isBehindMarks(
   { cables, sameSiteLinks }: MapLayout,
   blocked: readonly Pair[],
@@ -100,7 +104,10 @@ function isBehindMarks(
   return !reached.has(to);
 }
 
-/** Where all of one city's hosts are blocked from all of another's, one pair stands for them. */
+/**
+ * Reduces the blocked host pairs between two cities to a single pair, if all hosts of one city are
+ * blocked from all hosts of the other.
+ */
 function collapseCities(
   blocked: readonly Pair[],
   { layout, textContext: { scenario } }: MarksProps,
@@ -167,6 +174,7 @@ function BlockedDirections(props: MarksProps) {
   });
 }
 
+/** Draws the round icon on a cable that shows where messages are blocked or held. */
 export function StopBadge(props: {
   readonly path: CableCurve;
   readonly positionPerMille: number;
@@ -184,7 +192,10 @@ export function StopBadge(props: {
   );
 }
 
-/** The path between two hosts: their direct link if any, or else a straight line. `towards` is the receiver's end. */
+/**
+ * Returns the path between two hosts: their direct cable if they have one, or else a straight line.
+ * `towards` is the end of the path at which the receiver is.
+ */
 function pathBetween(
   layout: MapLayout,
   [from, to]: DirectedHostPair,
@@ -198,18 +209,20 @@ function pathBetween(
   return start && end ? { path: straightCurve(start, end), direct: false, towards: 'b' } : null;
 }
 
-/** A link's faults as space-separated tokens for the stylesheet; '' if there are none. */
+/**
+ * Returns a link's faults as space-separated tokens for the stylesheet, or '' if there are none.
+ */
 export function strainOf(
   { faults, cutPositions }: RunSummary,
   { id, a, b }: { id: string; a: string; b: string },
 ): string {
   const fault = faults.fibres[id];
-  const one = faults.blocked.some(isPair(a, b)) !== faults.blocked.some(isPair(b, a));
+  const isOneWay = faults.blocked.some(isPair(a, b)) !== faults.blocked.some(isPair(b, a));
   return [
     fault && fault.extra > 0 ? 'slow' : '',
     fault && fault.loss > 0 ? 'lossy' : '',
     fault && fault.stormUntil !== null && cutPositions[id] === undefined ? 'stormy' : '',
-    one ? 'one-way' : '',
+    isOneWay ? 'one-way' : '',
   ]
     .filter((part) => part !== '')
     .join(' ');
@@ -231,8 +244,9 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a host's faults, except a crash or pause. On the map (`where` is 'plates'), a block of only some peers is
- * left out, because icons already show it.
+ * Describes a host's faults, except a crash or pause. `where` is 'plates' for the tags on the map,
+ * and 'label' for the accessible label. The tags do not mention a block that affects only some
+ * peers, because icons already show it.
  */
 export function hostFaultTexts(
   { text, scenario }: FaultTextContext,
@@ -272,7 +286,10 @@ function isolationText(
   }
 }
 
-/** A tag for each fault of a replica, and one for each faulty link. */
+/**
+ * Returns the text tags to show on the map: a tag for each fault of a replica, and a tag for each
+ * faulty link.
+ */
 export function faultTags(
   { layout, textContext, summary }: MarksProps,
   cableDelays: CableDelays = {},
@@ -291,7 +308,7 @@ export function faultTags(
         .join(' · ') ||
       usual ||
       '';
-    // The arrows of a one-way link take its middle.
+    // The arrows of a one-way link are drawn in its middle, so move the tag away from there.
     const position = strainOf(summary, { id: subject, a, b }).includes('one-way') ? 320 : 500;
     return { id: `fault ${subject}`, on: 'link', subject, position, text } as const;
   });

@@ -22,6 +22,9 @@ export function flightText(
   return `${text} · ${requestLabel(context.words, asked)}`;
 }
 
+/**
+ * Returns the menu actions for a message in flight: drop it, hold or release it, or duplicate it.
+ */
 export function messageActions(
   { text: { message: messages }, scenario }: FaultTextContext,
   app: App,

@@ -23,8 +23,11 @@ import './message-tool.css';
 /** Hit radius in pixels: a 28 px target for a mouse, 44 px for a finger. */
 const REACH = { mouse: 14, finger: 22 } as const;
 
-/** Background traffic can have thousands of messages in flight. */
-const MOST_LISTED = 100;
+/**
+ * The maximum number of messages in the menu. Background traffic can have thousands of messages in
+ * flight.
+ */
+const MAX_LISTED_MESSAGES = 100;
 
 interface MessagePosition {
   readonly flight: FlightFrame;
@@ -55,8 +58,11 @@ function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | 
   return messagePosition(routes, dot);
 }
 
-/** Hit targets for the visible messages, except those covered by a replica label or client pin. */
-function spotsOn(
+/**
+ * Returns the tap targets of the visible messages, except those covered by a replica label or
+ * client pin.
+ */
+function tapTargets(
   layout: MapLayout,
   frame: Frame,
   dots: readonly DotModel[],
@@ -92,7 +98,7 @@ function MessagePositions(props: ToolProps) {
   const layer = useRef<SVGSVGElement>(null);
   const frame = usePausedFrame();
   const spots = useMemo(
-    () => (frame ? spotsOn(layout, frame, dotsOf(frame)) : []),
+    () => (frame ? tapTargets(layout, frame, dotsOf(frame)) : []),
     // `dotsOf` is omitted from the dependencies because its result depends only on the frame.
     // oxlint-disable-next-line react/exhaustive-deps
     [layout, frame],
@@ -108,10 +114,11 @@ function MessagePositions(props: ToolProps) {
   useMapTap(layer, (point, isByFinger) => {
     const shown = app.frame();
     if (!shown) return null;
-    // Moving background messages would take the taps that are meant for their cables.
+    // During playback, background messages cannot be tapped. Otherwise they would catch taps that
+    // are meant for the cables under them.
     const targets = frame
       ? spots
-      : spotsOn(layout, shown, dotsOf(shown)).filter(
+      : tapTargets(layout, shown, dotsOf(shown)).filter(
           ({ flight }) => flight.prominence !== 'background',
         );
     const reach = isByFinger ? REACH.finger : REACH.mouse;
@@ -125,9 +132,10 @@ function MessagePositions(props: ToolProps) {
   const flights = frame ? inFlightMessages(frame) : [];
   const chosen = flights.filter(({ id }) => picked.includes(id));
   const spot = spots.find(({ flight }) => flight.id === chosen[0]?.id);
-  // The keyboard also reaches messages that are covered or not drawn.
+  // Open the menu at the message. A message chosen with the keyboard may be covered or not drawn,
+  // so fall back to the centre of the map.
   const anchor = spot?.at ?? { x: layout.width / 2, y: layout.height / 2 };
-  const pickAll = (): void => pick(flights.slice(0, MOST_LISTED).map(({ id }) => id));
+  const pickAll = (): void => pick(flights.slice(0, MAX_LISTED_MESSAGES).map(({ id }) => id));
   return (
     <>
       <svg
@@ -153,7 +161,7 @@ function MessagePositions(props: ToolProps) {
         <button
           type="button"
           className="map-flights"
-          // The map's arrow keys find their stops by this attribute.
+          // The map's arrow-key navigation finds its targets by the `role` attribute.
           // oxlint-disable-next-line jsx-a11y/no-redundant-roles
           role="button"
           tabIndex={-1}
@@ -168,7 +176,7 @@ function MessagePositions(props: ToolProps) {
           key={chosen.map(({ id }) => id).join()}
           kind={chosen.length > 1 ? 'messages' : 'message'}
           at={squareAround(anchor, Math.max(REACH.mouse, layout.unitPx))}
-          action={offered(props, frame, chosen, pick)}
+          action={menuFor(props, frame, chosen, pick)}
           onDone={() => pick([])}
         />
       )}
@@ -176,7 +184,11 @@ function MessagePositions(props: ToolProps) {
   );
 }
 
-function offered(
+/**
+ * Returns the menu for the selected messages: the fault actions if one message is selected, or else
+ * a list from which to choose a message.
+ */
+function menuFor(
   { textContext, app }: ToolProps,
   frame: Frame,
   chosen: readonly FlightFrame[],
@@ -195,7 +207,10 @@ function offered(
   };
 }
 
-/** In a side-by-side comparison, says that the message targeted by an intervention does not exist in this run. */
+/**
+ * In a side-by-side comparison, renders a note if the message that an intervention targets does not
+ * exist in this run.
+ */
 function NoSuchMessageNote({ textContext }: ToolProps) {
   const inVain = useApp(({ summary }) => summary.faults.messages?.inVain);
   const interventions = useApp(({ run }) => run.interventions);

@@ -19,13 +19,19 @@ const STEPS: Readonly<Record<string, Point>> = {
 };
 /** Distance moved per arrow key press, in drawing units. */
 const STEP = 1.5;
-const SLACK = 6;
+const MIN_DRAG_PX = 6;
 
 export interface StormToolProps {
   readonly layout: MapLayout;
   readonly textContext: FaultTextContext;
+  /**
+   * Called with true when the tool opens and with false when it closes, to pause simulated time in
+   * between.
+   */
   readonly onHold: (held: boolean) => void;
+  /** Called with the ids of the covered links when the user drops the storm. */
   readonly onBreak: (fibres: readonly string[]) => void;
+  /** Called when the user cancels. */
   readonly onLeave: () => void;
 }
 
@@ -82,7 +88,7 @@ export function StormTool({ layout, textContext, onHold, onBreak, onLeave }: Sto
     const held = grip.current;
     if (!held) return;
     const by = { x: clientX - held.from.x, y: clientY - held.from.y };
-    if (!held.dragged && Math.hypot(by.x, by.y) < SLACK) return;
+    if (!held.dragged && Math.hypot(by.x, by.y) < MIN_DRAG_PX) return;
     held.dragged = true;
     setAt(clamped({ x: held.grabbed.x + by.x, y: held.grabbed.y + by.y }));
   };

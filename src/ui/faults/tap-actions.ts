@@ -13,13 +13,13 @@ import { allFrom, allTo } from '../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../wording/host-pairs.ts';
 import { hostInUse } from '../wording/client-location.ts';
 
-const MENU_ENTRIES = 8;
+const MAX_MENU_ENTRIES = 8;
 const MILLI = 1000;
-const AHEAD = 2 * SECOND;
+const CLOCK_SKEW = 2 * SECOND;
 const SLOW_DISK = 200 * MILLI;
 const LOSS = 0.2;
-const SLOWER = 100 * MILLI;
-const STORM = 15 * SECOND;
+const EXTRA_LATENCY = 100 * MILLI;
+const STORM_DURATION = 15 * SECOND;
 
 export interface TapActionContext {
   readonly textContext: FaultTextContext;
@@ -34,10 +34,10 @@ export function replicaActions(
   host: string,
 ): MapAction[] {
   const { text, scenario, hostName } = textContext;
-  const now = hosts.find((each) => each.host === host);
+  const now = hosts.find((candidate) => candidate.host === host);
   if (!now) return [];
   const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
-  const ids = hosts.map((each) => each.host);
+  const ids = hosts.map((other) => other.host);
   const { kind } = hostIsolation(summary, host, ids);
   const cannotSend = kind === 'cannotSend' || kind === 'isolated';
   const cannotReceive = kind === 'cannotReceive' || kind === 'isolated';
@@ -63,10 +63,10 @@ export function replicaActions(
       ? action(text.actions.hearing, { kind: 'unblock', pairs: incoming })
       : action(text.actions.blockIncoming, { kind: 'block', pairs: incoming }),
     now.clockOffset === usual
-      ? action(text.actions.clockAhead({ clockSkew: AHEAD }), {
+      ? action(text.actions.clockAhead({ clockSkew: CLOCK_SKEW }), {
           kind: 'skew',
           host,
-          offset: usual + AHEAD,
+          offset: usual + CLOCK_SKEW,
         })
       : action(text.actions.clockRight, { kind: 'skew', host, offset: usual }),
     now.diskExtra === 0
@@ -98,12 +98,12 @@ export function linkActions(
       ? action(text.actions.lose({ lossRate: LOSS }), setIntervention('loss', fibre, LOSS))
       : action(text.actions.loseNothing, setIntervention('loss', fibre, usual)),
     extra === 0
-      ? action(text.actions.slow({ extraLatency: SLOWER }), setIntervention('extra', fibre, SLOWER))
+      ? action(text.actions.slow({ extraLatency: EXTRA_LATENCY }), setIntervention('extra', fibre, EXTRA_LATENCY))
       : action(text.actions.quick, setIntervention('extra', fibre, 0)),
-    action(text.actions.storm({ duration: STORM }), {
+    action(text.actions.storm({ duration: STORM_DURATION }), {
       kind: 'storm',
       fibres: [fibre],
-      duration: STORM,
+      duration: STORM_DURATION,
     }),
     {
       label: text.more({ targetName: fibreName(words, fibre) }),
@@ -112,7 +112,10 @@ export function linkActions(
   ];
 }
 
-/** Menu actions that move a client to another host, as an alternative to dragging its pin. */
+/**
+ * Returns the menu actions that move a client to another host, as an alternative to dragging the
+ * client's pin.
+ */
 export function clientMoveActions(
   { textContext, summary, intervene, selectTarget }: TapActionContext,
   client: string,
@@ -127,10 +130,10 @@ export function clientMoveActions(
       label: text.phone.moveTo({ place: standsAt(textContext, client, host).place }),
       run: () => intervene({ kind: 'move', client, host }),
     }));
-  if (moves.length <= MENU_ENTRIES) return moves;
+  if (moves.length <= MAX_MENU_ENTRIES) return moves;
   const label = text.more({ targetName: personName(textContext.words, client) });
   return [
-    ...moves.slice(0, MENU_ENTRIES - 1),
+    ...moves.slice(0, MAX_MENU_ENTRIES - 1),
     { label, run: () => selectTarget({ section: 'phone' }) },
   ];
 }

@@ -9,6 +9,7 @@ import { useApp, useShell } from '../kit/context.ts';
 import { faultTextContext } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 
+/** A host's current state: whether it is up, and which faults it has. */
 export interface HostNow extends HostFault {
   readonly host: string;
   readonly up: boolean;
@@ -23,6 +24,7 @@ export interface FaultPanelContext {
 
 const NO_FAULT: HostFault = { paused: false, waiting: 0, clockOffset: 0, diskExtra: 0 };
 
+/** Returns the current state of each host that runs a service. */
 export function hostsNow(
   { words, scenario }: FaultTextContext,
   { faults }: State['summary'],

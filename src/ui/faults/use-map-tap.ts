@@ -3,12 +3,15 @@ import type { RefObject } from 'react';
 import { distance } from '../map/render/geometry.ts';
 import type { Point } from '../map/render/geometry.ts';
 
-/** A pointer that has moved further than this many pixels is drawing a cut. */
+/**
+ * A pointer that moves further than this many pixels is not tapping, but dragging to cut a cable.
+ */
 const TAP_SLOP = 8;
 
 /**
- * Takes taps on the map that holds `layer`. `actionAt` is asked when the pointer goes down, because a moving target has
- * left by the time that it comes up. If it returns null, the tap is left to the map.
+ * Handles taps on the map element that contains `layer`. `actionAt` returns the action for a tap at
+ * a point, or null to let the map handle the tap. It is called on pointer down, because a moving
+ * target would be gone by pointer up.
  */
 export function useMapTap(
   layer: RefObject<Element | null>,

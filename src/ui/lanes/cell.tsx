@@ -3,28 +3,37 @@ import type { CSSProperties } from 'react';
 import type { CellMark } from '../../engine/internal.ts';
 import './cell.css';
 
-/** A write is at risk while reconciling the replicas would erase it. */
+/**
+ * A kind of request result that a cell can show. `atRisk` is a write that reconciling the replicas
+ * would erase.
+ */
 export type DrawnMark = CellMark | 'atRisk';
 
-/** A smaller share of a cell has no room for a cross. */
-const ROOM_FOR_SIGN = 0.45;
+/** The smallest share of a cell's requests that leaves enough height to draw a cross. */
+const MIN_SHARE_FOR_SYMBOL = 0.45;
 
-/** Among this many requests, a few lost writes must not fill the cell. */
-const MANY = 30;
+/**
+ * In a cell with more requests than this, a few lost writes are drawn smaller, so that they do not
+ * fill the cell.
+ */
+const MANY_REQUESTS = 30;
 
-/** What the requests in a stretch of a lane got, stacked by their numbers. Live runs and recordings are drawn with it. */
+/**
+ * Draws the results of the requests in one time interval as a stacked bar, with each kind of result
+ * sized by its count. Both live runs and recorded histories use this component.
+ */
 export function Cell(props: {
   readonly parts: readonly (readonly [mark: DrawnMark, count: number])[];
   readonly style?: CSSProperties;
 }) {
   const total = sum(props.parts, ([, count]) => count);
   return (
-    <span className="lane-cell" data-many={total > MANY || undefined} style={props.style}>
+    <span className="lane-cell" data-many={total > MANY_REQUESTS || undefined} style={props.style}>
       {props.parts.map(([mark, count]) => (
         <i
           key={mark}
           data-state={mark}
-          data-small={count < ROOM_FOR_SIGN * total || undefined}
+          data-small={count < MIN_SHARE_FOR_SYMBOL * total || undefined}
           style={{ flexGrow: count }}
         />
       ))}

@@ -1,4 +1,8 @@
-/** Draws a history's lanes: those of our recordings, and those of a user's own file. */
+/**
+ * Draws a history of requests as lanes, which are horizontal strips that show the results of reads
+ * or writes over time. The history is either a bundled recording of a real database, or a file of
+ * the user's.
+ */
 import { LANE_CELLS, MARKS } from '../../engine/internal.ts';
 import type { FaultSpan, Lane, LanePair, LaneState, Lanes } from '../../engine/internal.ts';
 import { duration } from '../text/format.ts';
@@ -15,7 +19,7 @@ const KINDS = ['reads', 'writes'] as const;
 const percent = (cells: number): string => `${((100 * cells) / LANE_CELLS).toFixed(2)}%`;
 const placeOf = ({ from, to }: FaultSpan) => ({ left: percent(from), width: percent(to - from) });
 
-/** Tenths of a second matter only in a short time. */
+/** Formats a duration in milliseconds. From 10 s upwards, it is rounded to whole seconds. */
 export const roughTime = (ms: number): string =>
   ms < 9950 ? duration(ms * 1000) : `${Math.round(ms / 1000)}\u00a0s`;
 
@@ -43,7 +47,10 @@ function Stretches({ lane }: { readonly lane: Lane }) {
   });
 }
 
-/** One side's reads above its writes. `name` is the side's, for a screen reader. */
+/**
+ * Draws the read lane above the write lane, for one side of a partition. `name` is the side's name
+ * for screen readers.
+ */
 export function LanePairView(
   props: TextProps & {
     readonly name: string;
@@ -82,7 +89,7 @@ export function LaneNames({ text }: TextProps) {
   );
 }
 
-/** Names the ends of a recording's one fault. */
+/** Draws an axis that labels the start and the repair of the single partition in a recording. */
 export function CutAxis(props: TextProps & { readonly lanes: Lanes; readonly hasLength?: true }) {
   const { text, lanes, hasLength } = props;
   const [fault] = lanes.faults;
@@ -112,7 +119,7 @@ function TimeAxis({ text, lanes: { durationMs } }: TextProps & { readonly lanes:
 
 type LegendEntry = keyof LaneMessages['legend'];
 
-/** It names only what these lanes show. */
+/** Draws a legend with only the kinds of result that occur in the histories `all`. */
 export function LaneLegend(
   props: TextProps & { readonly all: readonly Lanes[]; readonly hasFault?: boolean },
 ) {
@@ -122,7 +129,7 @@ export function LaneLegend(
     lanes.flatMap(({ stretches }) => stretches.map(([state]) => state)),
   );
   if (hasFault) shown.add('fault');
-  const entries = (Object.keys(text.legend) as LegendEntry[]).filter((one) => shown.has(one));
+  const entries = (Object.keys(text.legend) as LegendEntry[]).filter((entry) => shown.has(entry));
   return (
     <div className="time-lane-legend" aria-hidden="true">
       {entries.map((state) => (
@@ -137,7 +144,10 @@ export function LaneLegend(
   );
 }
 
-/** Every pair of one history, under its name. `sides` names those of a recording, whose fault is a cut. */
+/**
+ * Draws all lanes of one history: a named pair of read and write lanes for each group of clients.
+ * `sides` is given for a recording of a partition, and holds the display name of each side.
+ */
 export function HistoryLanes(
   props: TextProps & { readonly lanes: Lanes; readonly sides?: Readonly<Record<string, string>> },
 ) {

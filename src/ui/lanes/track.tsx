@@ -1,11 +1,14 @@
-/** The parts of a strip, as the mechanism `lanes` draws it. */
+/**
+ * Components for a strip that shows the results of requests over time, as used by the `lanes` view
+ * in `ui/mechanism`.
+ */
 import { memo } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import { Cell } from './cell.tsx';
 import type { DrawnMark } from './cell.tsx';
 import './track.css';
 
-/** From the top of a cell to its bottom. */
+/** The order in which the kinds of result are stacked in a cell, from top to bottom. */
 export const STACKED_MARKS = ['lost', 'atRisk', 'wrong', 'silent', 'answered'] as const;
 
 type Marks = Readonly<Partial<Record<DrawnMark, number>>>;
@@ -16,7 +19,10 @@ export interface TrackCell {
   readonly marks: Marks;
 }
 
-/** Other violations are drawn like stale reads. One more mark would make the strip hard to read. */
+/**
+ * Returns how many requests to draw as `mark`. Other consistency violations are drawn like stale
+ * reads, because one more pattern would make the strip hard to read.
+ */
 const drawnCount = (marks: Marks, mark: DrawnMark): number =>
   (marks[mark] ?? 0) + (mark === 'wrong' ? (marks.violation ?? 0) : 0);
 
@@ -36,7 +42,10 @@ const PlacedCell = memo(function PlacedCell({
   );
 });
 
-/** One lane's cells, over the length of `span`. */
+/**
+ * Draws a row of cells. The whole width represents `span`, which has the same unit as the cells'
+ * `from` and `to`.
+ */
 export function Track({
   cells,
   span,

@@ -1,11 +1,17 @@
-/** One entry of a log. Its shape says what became of it, and its colour which side or term made it. */
+/**
+ * Draws one log entry in a log grid. The shape shows the entry's status, and the colour shows the
+ * side of the partition or the Raft term in which it was written.
+ */
 import type { ReactNode } from 'react';
 import type { CellState } from '../../engine/internal.ts';
 import './cell.css';
 
 /**
- * Under quorums, a confirmed write is `acknowledged` at the W replicas and `copied` at the others. `late` is such a
- * copy that came after a fault or a repair. `conflicting` is an entry at whose index another log has another term.
+ * The ways to draw a log entry. Besides the engine's cell states, there are these:
+ * - `acknowledged`: a confirmed write, at one of the W replicas of its write quorum.
+ * - `copied`: a confirmed write, at any other replica.
+ * - `late`: a copy that arrived only after a fault or a repair.
+ * - `conflicting`: an entry whose term differs from another log's term at the same index.
  */
 export type Shape = CellState | 'acknowledged' | 'copied' | 'late' | 'conflicting';
 
@@ -13,22 +19,28 @@ export interface CellLook {
   readonly shape: Shape;
   readonly colour?: number | undefined;
   readonly text?: string | undefined;
-  /** Adds an arrow: the replica got it only beyond the next line. */
+  /**
+   * True to add an arrow, which shows that the replica received the write only after the next fault
+   * or repair.
+   */
   readonly isLate?: boolean | undefined;
-  /** Whose write it is. */
+  /** A short label for the clients that sent the write. */
   readonly badge?: string | undefined;
-  /** What stood here before, struck out. */
+  /** The term of the entry that was at this index before. It is shown struck out. */
   readonly replaces?: number | undefined;
 }
 
-/** Terms take turns with the colours. The first has none. */
+/**
+ * Returns the appearance of an entry of the given Raft term. Terms cycle through the colours, and
+ * term 1 has no colour.
+ */
 export const termLook = (term: number, shape: Shape): CellLook => ({
   shape,
   colour: [6, undefined, 2, 1, 3][term % 5],
   text: `${term}`,
 });
 
-/** The least width of a column with this cell, in em. */
+/** Returns the minimum width in em of a column that contains this cell. */
 export const widthFor = ({ text = '', badge }: Partial<CellLook>): number =>
   0.65 + 0.52 * text.length + (badge ? 1.2 + 0.5 * badge.length : 0);
 
@@ -45,7 +57,10 @@ const ARROW = (
 );
 
 const CROSS = 'M0 0l12 8M0 8l12-8';
-/** Drawn as paths, and not as gradients, so that slides have them too. */
+/**
+ * The lines that are drawn across a cell, for each shape. They are SVG paths instead of CSS
+ * gradients, so that exported slides show them too.
+ */
 const STROKES: Partial<Record<Shape, string>> = {
   lost: CROSS,
   'at-risk': CROSS,
@@ -56,7 +71,8 @@ const STROKES: Partial<Record<Shape, string>> = {
 };
 
 export function Cell({ shape, colour, text, badge, replaces, isLate }: CellLook) {
-  // A cross would hide the text, which is struck out instead.
+  // A cross would hide the cell's text, so a cell with text gets no cross, and CSS strikes the text
+  // out.
   const strokes = !(text && STROKES[shape] === CROSS) && STROKES[shape];
   return (
     <i className="log-cell" data-shape={shape} data-colour={colour} aria-hidden="true">
@@ -73,7 +89,9 @@ export function Cell({ shape, colour, text, badge, replaces, isLate }: CellLook)
   );
 }
 
-/** An item of a legend: a shape, in each of its colours, and its name. */
+/**
+ * Renders a legend entry: a sample of the shape in each of the given colours, followed by its name.
+ */
 export function CellKey(props: {
   readonly shape: Shape;
   readonly colours?: readonly (number | undefined)[];

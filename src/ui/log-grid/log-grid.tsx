@@ -1,4 +1,7 @@
-/** The one drawing of logs side by side: a row for each replica, and a column for each entry or run of entries. */
+/**
+ * The table that every view uses to draw replicas' logs. It has a row for each replica, and a
+ * column for each log entry or group of entries.
+ */
 import { useId } from 'react';
 import type { CSSProperties, ReactNode, Ref } from 'react';
 import type { OperationId } from '../../engine/internal.ts';
@@ -8,57 +11,73 @@ import { useCursor } from './use-cursor.ts';
 import './log-grid.css';
 
 export interface GridCell extends CellLook {
-  /** What a screen reader says. */
+  /** The cell's description for screen readers. */
   readonly name: string;
-  /** How many columns it covers. The cells of the others are not drawn. */
+  /**
+   * The number of columns that the cell spans. The row's own cells in the other spanned columns are
+   * not drawn.
+   */
   readonly span?: number;
   readonly request?: OperationId | undefined;
 }
 
 export interface GridColumn {
   readonly id: string;
-  /** `gap` stands for entries that are left out, and `free` is the room for the next ones. */
+  /**
+   * Set for a column that has no entry. A `gap` replaces omitted entries, and `free` is empty space
+   * for future entries.
+   */
   readonly kind?: 'gap' | 'free' | undefined;
-  /** Its share of the width. */
+  /** The column's width, relative to the other columns. */
   readonly width: number;
-  /** What a screen reader says. It is spared a column without a name. */
+  /** The column's heading for screen readers. A column without a name is hidden from them. */
   readonly name?: string | undefined;
-  /** What stands above it and below it. */
+  /** The content shown above the column. */
   readonly head?: ReactNode;
+  /** The content shown below the column. */
   readonly note?: ReactNode;
-  /** The kind of event that a line before it stands for. */
+  /**
+   * If set, a vertical line is drawn before the column. The value is the kind of event that the
+   * line marks, such as a repair.
+   */
   readonly mark?: string | undefined;
 }
 
 export interface GridRow {
   readonly head: ReactNode;
-  /** What a screen reader says in place of `head`. */
+  /** The text that screen readers read instead of `head`. */
   readonly name?: string;
   readonly colour?: number | undefined;
   readonly role?: string | undefined;
   /** True for the first row of a group, such as a side of a partition. */
   readonly isApart?: boolean;
-  /** By column. */
+  /** The row's cells, in the order of the columns. */
   readonly cells: readonly (GridCell | null | undefined)[];
-  /** What stands after the last column. */
+  /** The content shown after the last column. */
   readonly status?: ReactNode;
 }
 
 interface GridProps {
   readonly label: string;
   readonly className: string;
-  /** The heading of the rows' names. */
+  /** The content of the top left cell, above the rows' names. */
   readonly corner: ReactNode;
   readonly columns: readonly GridColumn[];
   readonly rows: readonly GridRow[];
-  /** The name of an empty cell. */
+  /** The description of an empty cell, for screen readers. */
   readonly empty?: string;
-  /** Lets the pointer and the keyboard choose a cell. */
+  /**
+   * Called with a cell's request when the user clicks the cell or presses Enter on it. If it is
+   * set, the grid supports keyboard navigation.
+   */
   readonly onOpen?: (request: OperationId) => void;
   readonly widthRef?: Ref<HTMLParagraphElement>;
 }
 
-/** Each note reaches to the next, so that they push each other aside and never overlap. */
+/**
+ * Renders the notes below the columns. Each note's box extends to the start of the next note, so
+ * long notes push each other aside and never overlap.
+ */
 function Notes({ columns, widthRef }: GridProps) {
   const widthOf = (some: typeof columns) => some.reduce((sum, { width }) => sum + width, 0);
   const starts = columns.flatMap(({ note }, at) => (at === 0 || note ? at : []));

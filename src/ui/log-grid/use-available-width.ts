@@ -1,7 +1,10 @@
 import { useRef } from 'react';
 import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
 
-/** A `widthRef` for a grid, and the width that its columns have in all, in em. */
+/**
+ * Returns a ref to pass to `LogGrid` as `widthRef`, and the measured total width of the grid's
+ * columns in em.
+ */
 export function useAvailableWidth() {
   const ref = useRef<HTMLParagraphElement>(null);
   const { width, fontSizePx } = useMeasured(ref, widthAndFontSize, { width: 610, fontSizePx: 15 });

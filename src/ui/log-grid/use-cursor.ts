@@ -1,7 +1,10 @@
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 
-/** The cell that the keyboard is on, at column `x` and row `y`. It stays with its write while the columns move. */
+/**
+ * Manages keyboard navigation in a grid, and returns the cursor's column `x` and row `y`. The
+ * cursor is stored by column id, so it stays on the same write when the columns shift.
+ */
 export function useCursor(
   ids: readonly string[],
   rowCount: number,

@@ -19,8 +19,9 @@ export interface BlockLanes {
 
 const LANES_MAX = 3;
 /**
- * How far the longest chain may be ahead of a discarded fork of `length` blocks before the fork is hidden. It grows with
- * the length, because after a long partition the winning fork is already far ahead.
+ * Returns how far the longest chain may be ahead of a discarded fork of `length` blocks before the
+ * fork is hidden. The limit grows with the fork's length, because after a long partition the
+ * winning fork is already far ahead.
  */
 const maxLeadOver = (length: number): number => Math.max(20, 2 * length);
 
@@ -57,7 +58,10 @@ function followedLanes(tree: BlockTree, { groups, faults }: Network): ChainLane[
   return lanes;
 }
 
-/** The longest fork that no replica follows any more, if it is recent or holds a phone's write. */
+/**
+ * Returns a row for the longest fork that no replica follows any more, or no row. Only forks that
+ * are recent or that contain a write from one of the user's clients are considered.
+ */
 function discardedLane(tree: BlockTree, followed: readonly ChainLane[]): ChainLane[] {
   const live = new Set(followed.flatMap(({ blocks }) => blocks));
   const highest = Math.max(...followed.map(({ height }) => height));

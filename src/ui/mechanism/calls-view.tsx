@@ -1,4 +1,7 @@
-/** The diagram of a payment that crosses several services, with what its phone knows and where the money is. */
+/**
+ * Shows the space-time diagram of a payment that crosses several services. A line below it says
+ * what the client has learned, and where the money currently is.
+ */
 import { rupees } from '../text/format.ts';
 import { useApp } from '../kit/context.ts';
 import { ticketOf } from '../wording/flow-text.ts';
@@ -24,7 +27,8 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
   const trail = useTrail();
   const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   const snapshot = useDiagram({ about: trail ? [trail.operation.id] : [] });
-  // The diagram has the first answer. A phone that was left waiting learns more by asking again.
+  // The diagram shows only the first answer. If that outcome was unknown, the client asks again, so
+  // also show what it has learned since.
   const learned = flowText && trail?.operation.outcome === 'unknown' && ticketOf(flowText, trail);
   return (
     snapshot && (

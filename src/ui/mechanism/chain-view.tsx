@@ -1,4 +1,4 @@
-/** The log view where replicas agree on blocks: a row of blocks for each fork, all of one size. */
+/** The log view for blockchain protocols. It draws a row of equally sized blocks for each fork. */
 import type { CSSProperties } from 'react';
 import type { ChainSnapshot } from '../../engine/internal.ts';
 import { personInitial, placeName } from '../text/names.ts';
@@ -15,11 +15,17 @@ interface Props {
   readonly snapshot: ChainSnapshot;
 }
 
-/** Blocks shrink until a row holds the most. A longer fork goes on in the next row. */
+/**
+ * The range for the number of blocks per row. Blocks shrink until a row has `most` of them, and a
+ * longer fork then wraps onto the next row.
+ */
 const PER_ROW = { least: 8, most: 18 };
 const MAX_DRAWN = 3 * PER_ROW.most;
 
-/** Names a fork after its cities, or after its only host if the rest of that city follows another. */
+/**
+ * Names a fork after the cities of its hosts. A live fork with a single host is named after the
+ * host, if that host's city has other hosts too.
+ */
 function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: ChainLane): string {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts
@@ -43,7 +49,8 @@ function Fork({
   const liars = snapshot.tree.replicas.filter(
     ({ isByzantine, host }) => isByzantine && side?.includes(host),
   ).length;
-  // `lostWrites` does not say which fork a write was on, so the fork's own writes bound the count.
+  // `lostWrites` does not say which fork a write was on, so cap the count at the number of writes
+  // in this fork.
   const undone = Math.min(
     snapshot.lostWrites,
     blocks.reduce((sum, { writeCount }) => sum + writeCount, 0),
@@ -94,7 +101,7 @@ export function ChainView({ labels, snapshot }: Props) {
     snapshot,
     (host) => -latitudeOf(scenario, host),
   );
-  // Without a fork the trunk is all there is to see.
+  // If there is no fork, draw the shared trunk as the only row.
   const lanes = forks.length === 1 ? [{ ...forks[0]!, blocks: trunk.slice(1) }] : forks;
   const followed = lanes.filter(({ isDiscarded }) => !isDiscarded);
   const depth = Math.max(

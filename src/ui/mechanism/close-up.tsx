@@ -1,4 +1,7 @@
-/** The road behind a moving client, with the position that its watcher last read. */
+/**
+ * A close-up of the road behind a moving client, such as a delivery rider. It marks the position
+ * that the watching client last read, to show how stale that read is.
+ */
 import type { CSSProperties } from 'react';
 import type { TrackSettings } from '../../engine/internal.ts';
 import { loadTrack } from '../track/text/load.ts';

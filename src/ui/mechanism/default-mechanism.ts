@@ -1,7 +1,7 @@
 import type { Scenario, Mechanism } from '../../engine/internal.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
 
-/** The view for a run whose system names none. */
+/** Chooses which picture of the protocol to draw for a scenario, when no view was requested. */
 export function defaultMechanism(scenario: Scenario, hasBlocks: boolean): Mechanism {
   const { isFlow, isBehindFlows, settings } = focusOf(scenario);
   if (hasBlocks) return { view: 'log' };

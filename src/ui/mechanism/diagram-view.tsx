@@ -13,7 +13,9 @@ export function DiagramView(props: {
   readonly labels: Labels;
   readonly snapshot: DiagramSnapshot;
   readonly showsTimes?: boolean;
-  /** The closing line, unless the system has its own. */
+  /**
+   * The summary line below the diagram. A summary in the loaded system's own text takes precedence.
+   */
   readonly children?: ReactNode;
 }) {
   const { words, scenario, custom } = props.labels;

@@ -1,4 +1,7 @@
-/** Puts values and requests into words, for all views. */
+/**
+ * Helpers that describe values and requests in words, shared by all mechanism views (the pictures
+ * of a protocol at work).
+ */
 import type { Scenario, ResultCounts, ShownRequest, ShownValue } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { count, rupees } from '../text/format.ts';
@@ -7,13 +10,17 @@ import { PROBLEMS } from '../text/scoreboard.ts';
 import { focusOf, valueKindOfKey } from '../../worker/shared/focus.ts';
 import type { MechanismMessages } from './text/en.ts';
 
+/** Everything that a mechanism view needs to build its text. */
 export interface Labels {
   readonly words: Messages;
   readonly text: MechanismMessages;
   readonly scenario: Scenario;
-  /** A system's own wording of a label, with its readings filled in. */
+  /**
+   * Returns the loaded system's own text for a label, with measured values filled in, or undefined
+   * if it has none. A system is a model of a real service.
+   */
   readonly custom: (name: string) => string | undefined;
-  /** What a system calls one write of the key on display, and several. */
+  /** The loaded system's singular and plural nouns for a write of the displayed key. */
   readonly noun: readonly string[] | undefined;
 }
 
@@ -30,7 +37,10 @@ export const RESULT_TONES: Readonly<Record<ShownRequest['result'], Tone>> = {
   timedOut: 'bad',
 };
 
-/** The tone of the worst thing that happened to some requests, if anything did. */
+/**
+ * Returns the colour tone of the worst result in `counts`, or undefined if no request had a
+ * problem.
+ */
 export function toneOf(counts: ResultCounts): Tone | undefined {
   const worst = PROBLEMS.find((result) => counts[result] > 0);
   return worst && RESULT_TONES[worst];
@@ -64,13 +74,19 @@ export function actionText(
   return request[verb](name, (isMoney ? rupees : count)(change.amount));
 }
 
-/** The value that a request saw, if it is of the key on display: only that key's unit is known. */
+/**
+ * Formats the value that a request saw. Returns null unless the request is for the displayed key,
+ * because the unit of other keys is not known.
+ */
 export function seenText(labels: Labels, { seen, op, service }: ShownRequest): string | null {
   const focus = focusOf(labels.scenario);
   return seen && service === focus.service && op.key === focus.key ? valueText(labels, seen) : null;
 }
 
-/** What became of one request. Only a confirmed write needs more words than a count has. */
+/**
+ * Returns the name of each result of a single request. The names are those used for counts, except
+ * that a confirmed write has a longer name.
+ */
 const resultNames = ({ words, text }: Labels) => ({
   ...words.outcomes.result,
   ...text.request.results,
@@ -90,7 +106,9 @@ export function resultText(labels: Labels, request: ShownRequest): string {
   return result === 'stale' ? `${seen ?? answered}, ${results.stale}` : results[result];
 }
 
-/** Rows run from north to south, as on the map. */
+/**
+ * Returns a host's latitude. Views use it to order their rows from north to south, as on the map.
+ */
 export function latitudeOf({ hosts, sites }: Scenario, host: string): number {
   const site = hosts.find(({ id }) => id === host)?.site;
   return sites.find(({ id }) => id === site)?.lat ?? 0;

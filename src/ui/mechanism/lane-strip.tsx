@@ -1,4 +1,7 @@
-/** A lane as a strip, under bands that say when it was cut off or who served it. */
+/**
+ * Draws the results of a group of requests over time as a strip. Labels above the strip show when
+ * the clients were cut off, or which host served them.
+ */
 import type { RequestLane, ResultCounts } from '../../engine/internal.ts';
 import { KeyEntry, STACKED_MARKS, Track } from '../lanes/track.tsx';
 import type { Labels } from './labels.ts';
@@ -53,7 +56,10 @@ export function LaneStrip(props: { readonly labels: Labels; readonly lane: Reque
   );
 }
 
-/** Names each mark by the results that it stands for in these lanes. */
+/**
+ * Renders the legend of the strips. Each pattern is labelled with those of its results that occur
+ * in `lanes`.
+ */
 export function LaneStripKey(props: {
   readonly labels: Labels;
   readonly lanes: readonly RequestLane[];

@@ -1,3 +1,8 @@
+/**
+ * The mechanism view that has a row (lane) for each group of requests. A row shows either the
+ * results over time or the median latency.
+ */
+
 import type { LanesMechanism, LanesSnapshot, RequestLane } from '../../engine/internal.ts';
 import { shortTime } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
@@ -44,7 +49,10 @@ export function LanesView(props: {
               <RowName name={nameOf(labels, lane)} />
               <LaneStrip labels={labels} lane={lane} />
               <span className="mechanism-status">
-                {/* The marks have no shape for other anomalies, so these are not counted beside them. */}
+                {/*
+                 * The strip has no pattern for other anomalies, so leave them out of the totals
+                 * next to it.
+                 */}
                 <Totals labels={labels} lane={{ ...lane, anomalies: 0 }} />
                 {!lane.request && text.none}
                 {lane.counts.ok + lane.counts.declined > 0 && !toneOf(lane.counts) && (
@@ -87,7 +95,8 @@ function Totals({ labels: { words }, lane: { counts, anomalies } }: Omit<LanePro
 function Median({ labels, lane, span }: LaneProps) {
   const { text } = labels;
   const { request, isCutOff } = lane;
-  // A median stands for all the lane's answers, so what this one returned is beside the point.
+  // The median request represents all answered requests of the lane, so show only its latency and
+  // not its own result.
   const isTypical = ['ok', 'stale', 'atRisk', 'lost'].includes(request?.result ?? '');
   const tone = isTypical || !request ? 'active' : RESULT_TONES[request.result];
   return (
@@ -95,7 +104,7 @@ function Median({ labels, lane, span }: LaneProps) {
       <RowName name={nameOf(labels, lane)} detail={isCutOff ? text.cutOff : ''} />
       <span className="mechanism-track">
         {request && <Bar share={request.latency / span} tone={tone} />}
-        <Missed labels={labels} lane={lane} />
+        <StaleReadExample labels={labels} lane={lane} />
       </span>
       <span className="mechanism-status">
         {!request && text.lanes.none}
@@ -112,8 +121,11 @@ function Median({ labels, lane, span }: LaneProps) {
   );
 }
 
-/** The value that a stale read returned, beside the one that it should have. */
-function Missed({ labels, lane: { missed } }: Omit<LaneProps, 'span'>) {
+/**
+ * Shows the value that a stale read returned, next to the newest value, which it should have
+ * returned.
+ */
+function StaleReadExample({ labels, lane: { missed } }: Omit<LaneProps, 'span'>) {
   const seen = missed && seenText(labels, missed.read);
   if (!seen) return null;
   const { got, newest } = labels.text.lanes;

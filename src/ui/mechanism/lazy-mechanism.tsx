@@ -11,7 +11,10 @@ async function load(language: Language) {
   return { ...code, text };
 }
 
-/** Draws the run on screen at its playhead, and fills its parent. Without `mechanism`, the scenario decides the view. */
+/**
+ * Lazily loads and renders a picture of the protocol at the current time of the run on screen. The
+ * picture fills its parent. If `mechanism` is omitted, the view is chosen from the scenario.
+ */
 export function LazyMechanism(props: MechanismProps) {
   const part = useLazy(load);
   return (

@@ -1,4 +1,7 @@
-/** Work over time against what one machine can do, above what became of the requests. */
+/**
+ * Charts the load over time against one machine's capacity. Bars below the chart show the results
+ * of the requests.
+ */
 import type { Load, LoadResult, LoadSnapshot } from '../../engine/internal.ts';
 import { count, shortTime } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
@@ -13,7 +16,7 @@ interface Props {
   readonly snapshot: LoadSnapshot;
 }
 
-/** From the bottom up. */
+/** The kinds of work, in the order in which the chart stacks them from the bottom up. */
 const KINDS = ['requests', 'replication', 'checks'] as const;
 const RESULTS: readonly (readonly [LoadResult, Tone])[] = [
   ['ok', 'ok'],
@@ -111,16 +114,22 @@ function Levels({ labels: { text, words }, snapshot: { levels } }: Props) {
   );
 }
 
-/** So that one stale read does not fill its column. */
-const LEAST_STALE_SCALE = 10;
+/**
+ * The minimum number of stale reads that a full-height bar represents, so that a single stale read
+ * does not fill its column.
+ */
+const MIN_STALE_SCALE = 10;
 
-/** Stale reads are too few to see among all requests, so they have a scale of their own. */
+/**
+ * Draws the stale reads as bars with their own scale, because they would be too few to see among
+ * all requests.
+ */
 function StaleReads({ labels: { words }, snapshot: { lanes, span, step } }: Props) {
   const columns = lanes[0]!.columns.map((_, at) =>
     lanes.reduce((sum, lane) => sum + (lane.columns[at]!.stale ?? 0), 0),
   );
-  const stale = columns.reduce((sum, one) => sum + one, 0);
-  const top = Math.max(LEAST_STALE_SCALE, ...columns);
+  const stale = columns.reduce((sum, column) => sum + column, 0);
+  const top = Math.max(MIN_STALE_SCALE, ...columns);
   if (stale === 0) return null;
   return (
     <div className="load-stale" data-tone="wait">

@@ -1,4 +1,7 @@
-/** A block of countable marks. Each kind is one SVG path, however many marks it has. */
+/**
+ * Draws a count as a grid of small symbols, one per item. All symbols of a kind form a single SVG
+ * path, however many there are.
+ */
 import { useRef } from 'react';
 import { useMeasured } from '../kit/use-measured.ts';
 import type { Tone } from './labels.ts';
@@ -31,7 +34,9 @@ const sizeOf = (element: HTMLElement) =>
       }
     : null;
 
-/** The usual distance between marks, in em. They move closer when they do not fit. */
+/**
+ * The default distance between symbols, in em. The symbols move closer together if they do not fit.
+ */
 const PITCH = 0.85;
 
 function packedColumns(total: number, width: number, height: number, pitch: number): number {
@@ -40,7 +45,10 @@ function packedColumns(total: number, width: number, height: number, pitch: numb
   return columns;
 }
 
-/** Prefers a number of rows that leaves no gap in the last. */
+/**
+ * Returns the number of columns for a block with the given aspect ratio. It prefers a grid whose
+ * last row is full.
+ */
 function evenColumns(total: number, aspect: number): number {
   const ideal = Math.max(1, Math.sqrt(total / aspect));
   const rows = [
@@ -58,7 +66,7 @@ function evenColumns(total: number, aspect: number): number {
 
 export function Marks(props: {
   readonly groups: readonly (MarkStyle & { readonly count: number })[];
-  /** Spreads the marks evenly over the whole block. */
+  /** True to spread the symbols evenly over the whole block. */
   readonly fills?: boolean;
 }) {
   const { groups, fills } = props;
@@ -96,7 +104,10 @@ export function Marks(props: {
   );
 }
 
-/** A mark for each, or bars where a mark would have to stand for many. A whole bar is `scale`. */
+/**
+ * Draws one symbol per item if `scale` is null. Otherwise it draws bars, and `scale` is the count
+ * that a full-width bar represents.
+ */
 export function Amounts({
   scale,
   ...props

@@ -1,4 +1,9 @@
-/** Asks the worker for a mechanism's snapshot at the playhead, and draws it with the view that it names. */
+/**
+ * The entry point for mechanism views, which are pictures of a protocol at work, such as logs,
+ * queues or replica values. A `Mechanism` says which view to draw. This file asks the worker for
+ * that view's data (a snapshot) at the current simulated time, and passes it to the matching
+ * component.
+ */
 import { useRef, useState } from 'react';
 import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.ts';
 import type { Mechanism, MechanismSnapshot, Trial } from '../../engine/internal.ts';
@@ -30,15 +35,20 @@ import { ValuesView } from './values-view.tsx';
 
 export interface MechanismProps {
   readonly mechanism?: Mechanism | undefined;
-  /** Draws the space-time diagram of what happened last, in place of a mechanism. */
+  /**
+   * True to draw a space-time diagram of the latest requests or election instead of `mechanism`.
+   */
   readonly isDiagram?: boolean;
-  /** A finished run to draw, in place of the one on screen. */
+  /** A finished exercise run to draw instead of the run on screen. */
   readonly trial?: Trial;
-  /** True if the run is the user's own, of which a demo's sentences need not be true. */
+  /**
+   * True if the user controls the run. The title, legend and summary written for a prepared demo
+   * are then left out, because they may no longer be true.
+   */
   readonly isFree?: boolean;
 }
 
-const SENTENCES = ['title', 'legend', 'summary'];
+const DEMO_TEXT_NAMES = ['title', 'legend', 'summary'];
 
 function useCustomText(mechanism: Mechanism, { trial, isFree }: MechanismProps): Labels['custom'] {
   const { system, words } = useShell();
@@ -47,13 +57,14 @@ function useCustomText(mechanism: Mechanism, { trial, isFree }: MechanismProps):
     Object.entries(system?.text ?? {}).filter(([key]) => key.startsWith(prefix)),
   );
   if (isFree && mechanism.id !== undefined)
-    for (const name of SENTENCES) templates.delete(prefix + name);
+    for (const name of DEMO_TEXT_NAMES) templates.delete(prefix + name);
   const live = useReadings(trial ? [] : [...templates.values()].flatMap(readingsInTemplate));
   const values = trial?.values ?? live;
   return (name) => {
     const template = templates.get(prefix + name);
     if (template === undefined || readingsInTemplate(template).length === 0) return template;
-    // A summary that opens with a count has nothing to report at zero. The blank keeps the line's height.
+    // Hide a summary that starts with a count while that count is zero. A no-break space keeps the
+    // line's height.
     const isEmpty =
       name === 'summary' &&
       template.startsWith('{') &&
@@ -80,18 +91,19 @@ function Latest({ labels }: { readonly labels: Labels }) {
 interface MeasuredProps {
   readonly labels: Labels;
   readonly mechanism: Mechanism;
-  /** How many writes fit side by side. */
+  /** The number of writes that fit side by side. */
   readonly columns?: number;
 }
 
-/** The room that the names take, and that a write takes, in em. */
-const NAMES = 9;
-const WRITE = 2.6;
+/** The width of the replicas' names, in em. */
+const NAMES_WIDTH = 9;
+/** The width of one write's column, in em. */
+const WRITE_WIDTH = 2.6;
 
 function ByWrite(props: MeasuredProps) {
   const ref = useRef<HTMLDivElement>(null);
   const { width, fontSizePx } = useMeasured(ref, widthAndFontSize, { width: 760, fontSizePx: 16 });
-  const columns = Math.min(24, Math.max(6, Math.floor((width / fontSizePx - NAMES) / WRITE)));
+  const columns = Math.min(24, Math.max(6, Math.floor((width / fontSizePx - NAMES_WIDTH) / WRITE_WIDTH)));
   return (
     <div className="mechanism-measured" ref={ref}>
       <Measured {...props} columns={columns} />
@@ -101,7 +113,7 @@ function ByWrite(props: MeasuredProps) {
 
 function Measured(props: MeasuredProps) {
   const { request, current } = useSnapshot(props.labels, props.mechanism, props.columns);
-  // During a seek the last picture stays, dimmed, so that scrubbing does not flicker.
+  // During a seek, keep showing the previous snapshot, dimmed, so that scrubbing does not flicker.
   const [last, setLast] = useState({ request, snapshot: current });
   if (current && current !== last.snapshot) setLast({ request, snapshot: current });
   const snapshot = last.request === request && last.snapshot;
@@ -159,7 +171,8 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
   const hasFlows = useApp(({ summary }) => summary.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
   const { service, key } = focusOf(scenario);
-  // The next lesson's scenario replaces the system before its picture replaces this one.
+  // When the next lesson loads, the system changes before the picture does. Keep using the noun
+  // that belongs to the picture on screen.
   const noun = useOnScreen(system?.text[`noun.${service}.${key}`])?.split('|');
   const labels = {
     words,

@@ -1,4 +1,7 @@
-/** Two writers, whoever puts them in order, and what each saw and was told. */
+/**
+ * Shows two concurrent writers, who (if anyone) orders their writes, and the value that each writer
+ * saw and the result that it got.
+ */
 import type { OrderSnapshot } from '../../engine/internal.ts';
 import { personName, placeName } from '../text/names.ts';
 import { RESULT_TONES, actionText, resultText, seenText, valueText } from './labels.ts';

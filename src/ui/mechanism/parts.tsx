@@ -6,11 +6,14 @@ import { slowedCablesText } from '../wording/latency.ts';
 import { RESULT_TONES, actionText, resultText } from './labels.ts';
 import type { Labels, Tone } from './labels.ts';
 
-/** A view's heading, drawing and closing line. The drawing's labels are text, and are its alternative. */
+/**
+ * Wraps a mechanism view in a figure with a title, a legend and a summary line. The drawing needs
+ * no alternative text, because its labels are real text.
+ */
 export function Frame(props: {
   readonly labels: Labels;
   readonly title: string;
-  /** Takes the place of `#` in a system's own title. */
+  /** The number that replaces `#` in a custom title from the loaded system's text. */
   readonly total?: number;
   readonly className?: string;
   readonly legend?: ReactNode;
@@ -46,7 +49,7 @@ export function RowName(props: {
   readonly name: string;
   readonly detail?: string;
   readonly isPlain?: boolean;
-  /** Follows the detail. */
+  /** Content that is shown after `detail`. */
   readonly children?: ReactNode;
 }) {
   return (
@@ -88,7 +91,10 @@ const SYMBOLS: Readonly<Record<Tone, string>> = {
   active: '',
 };
 
-/** A share of a lane, which ends in a symbol of its result. */
+/**
+ * Draws a horizontal bar that fills `share` (0 to 1) of its row, and ends in a symbol for the
+ * request's result.
+ */
 export function Bar({ share, tone }: { readonly share: number; readonly tone: Tone }) {
   return (
     <i className="mechanism-bar" data-tone={tone} style={{ width: `${100 * Math.min(1, share)}%` }}>

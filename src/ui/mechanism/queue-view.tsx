@@ -1,3 +1,9 @@
+/**
+ * The mechanism view for a service under heavy load. From left to right, it shows the clients that
+ * have yet to ask, the requests that are queued or were turned away, and the answered requests or
+ * sold stock.
+ */
+
 import type { ReactNode } from 'react';
 import type { QueuePlace, QueueSnapshot } from '../../engine/internal.ts';
 import { count } from '../text/format.ts';
@@ -35,7 +41,7 @@ const TURNED_AWAY: readonly QueuePlace[] = [
   'notSent',
   'pending',
 ];
-const LEAST_BARS = 16;
+const MIN_BARS = 16;
 
 interface Props {
   readonly labels: Labels;
@@ -50,7 +56,7 @@ function Count(props: { readonly n: number; readonly tone?: Tone; readonly child
   );
 }
 
-/** What was sold or charged beyond what should have been. */
+/** Shows the number of items that were oversold, or of payments that were charged twice. */
 function Excess(props: {
   readonly n: number;
   readonly scale: number | null;
@@ -100,14 +106,15 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
     ));
   const groups = (places: readonly QueuePlace[]) =>
     places.map((place) => ({ ...STYLES[place], count: counts[place] }));
-  const hasRoom = admissionRate + counts.waitingRoom > 0;
+  const hasWaitingRoom = admissionRate + counts.waitingRoom > 0;
   const departed = {
     shape: 'trace',
     tone: 'plain',
     count: total - counts.notAsked - counts.waitingRoom,
   } as const;
   const retries = Math.min(departed.count, retried);
-  // Once everybody has asked, the left side only tells who had to ask again.
+  // Once every client has sent its request, the left column shows only the total and how many had
+  // to retry.
   const isOver = !load && total > 0 && counts.notAsked + counts.waitingRoom === 0;
   const away = occupied(hasStock ? [...TURNED_AWAY, 'declined'] : TURNED_AWAY);
   const answered: QueuePlace[] = ['ok', ...occupied(['declined', 'stale', 'late'])];
@@ -126,7 +133,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
               labels={labels}
               load={load}
               hasChecks={load.statusChecks + counts.pending > 0}
-              hasRoom={hasRoom}
+              hasRoom={hasWaitingRoom}
             />
           ) : (
             <p>
@@ -134,7 +141,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
               {retried > 0 && <small data-tone="wait">{queue.retried(retried, total)} </small>}
             </p>
           )}
-          {hasRoom && !isOver && <p>{named(['waitingRoom'])}</p>}
+          {hasWaitingRoom && !isOver && <p>{named(['waitingRoom'])}</p>}
           {!load && (
             <Amounts
               scale={scale}
@@ -146,7 +153,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
             />
           )}
 
-          {hasRoom && load && <Amounts scale={scale} groups={groups(['waitingRoom'])} />}
+          {hasWaitingRoom && load && <Amounts scale={scale} groups={groups(['waitingRoom'])} />}
         </div>
         <div>
           <p>
@@ -223,7 +230,10 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
   );
 }
 
-/** Requests over time: the answered ones above the line, the unanswered and the waiting below it. */
+/**
+ * Charts the requests over time, with answered requests above the axis, and unanswered and waiting
+ * requests below it.
+ */
 function Load({
   labels,
   load,
@@ -256,7 +266,7 @@ function Load({
       {!(isCompact && hasRoom) && (
         <div className="queue-load" aria-hidden="true">
           <svg
-            viewBox={`0 ${-up} ${Math.max(LEAST_BARS, bars.length)} ${up + down}`}
+            viewBox={`0 ${-up} ${Math.max(MIN_BARS, bars.length)} ${up + down}`}
             preserveAspectRatio="none"
           >
             <path data-tone="ok" d={path(bars.map(({ answered }) => -answered))} />

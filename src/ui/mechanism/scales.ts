@@ -1,9 +1,13 @@
-/** The scales of the views. A mechanism's `total` or `span` gives all the strategies of a part the same one. */
+/**
+ * Chooses the scales of the mechanism views. A view's settings can give a minimum (`total` or
+ * `span`), so that runs with different strategies are drawn to the same scale.
+ */
 import type { LanesMechanism, QueueSnapshot, RequestLane } from '../../engine/internal.ts';
 
+/** The largest count that is drawn as one symbol per item. Larger counts are drawn as bars. */
 export const MAX_MARKS = 300;
-/** In µs. */
-const LEAST_SPAN = 50_000;
+/** The default minimum length of a time axis, in µs. */
+const MIN_SPAN = 50_000;
 
 /** Rounds up to one of `steps` times a power of ten. */
 function roundUp(value: number, steps: readonly number[]): number {
@@ -11,17 +15,23 @@ function roundUp(value: number, steps: readonly number[]): number {
   return power * steps.find((step) => step * power >= value)!;
 }
 
-/** The count that a whole bar stands for. Null while there are few enough to give each its own mark. */
+/**
+ * Returns the count that a full-width bar represents, or null if there are few enough items to draw
+ * a symbol for each.
+ */
 export function queueScale(least: number, { counts, stock }: QueueSnapshot): number | null {
   const most = Math.max(
     least,
     Object.values(counts).reduce((sum, n) => sum + n),
-    stock.reduce((sum, one) => sum + Math.max(one.size, one.sold), 0),
+    stock.reduce((sum, part) => sum + Math.max(part.size, part.sold), 0),
   );
   return most > MAX_MARKS ? spanFor(least, [most]) : null;
 }
 
-/** A request that times out would squeeze all the others, so it runs off the axis. */
+/**
+ * Returns the longest latency in the lanes. Timed-out requests are ignored, because they would make
+ * all other bars tiny.
+ */
 const longestOf = (lanes: readonly RequestLane[]): number =>
   Math.max(
     0,
@@ -30,15 +40,18 @@ const longestOf = (lanes: readonly RequestLane[]): number =>
     ),
   );
 
-/** The length of the time axis. */
+/** Returns the length of the lanes' latency axis, in µs. */
 export function laneSpan(
-  { span = LEAST_SPAN }: LanesMechanism,
+  { span = MIN_SPAN }: LanesMechanism,
   lanes: readonly RequestLane[],
 ): number {
   return spanFor(span, [longestOf(lanes)]);
 }
 
-/** An axis of `least`, or a round length that holds the longest of `times`. */
+/**
+ * Returns the length of an axis: `least` if all `times` fit in it, or else a round number that the
+ * longest time fits in.
+ */
 export function spanFor(least: number, times: readonly (number | 'never' | null)[]): number {
   const longest = Math.max(1, ...times.filter((time) => typeof time === 'number'));
   return longest <= least ? least : roundUp(longest, [1, 1.5, 2, 3, 5, 10]);

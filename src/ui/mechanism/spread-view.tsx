@@ -1,4 +1,7 @@
-/** The replicas stand along their cables. Under each is what it held of one write, and the reads that reach it. */
+/**
+ * Shows how far one write has spread. The replicas are drawn in a row, joined by their cables.
+ * Below each replica are the value that it held and the reads that reached it.
+ */
 import type { SpreadSnapshot } from '../../engine/internal.ts';
 import { shortTime } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
@@ -16,8 +19,11 @@ interface Props {
 const nameOf = ({ custom, words }: Labels, host: string): string =>
   custom(`row.${host}`) ?? placeName(words, host);
 
-/** The grid's columns are replicas and cables in turn. */
-const over = (...rows: number[]) => ({
+/**
+ * Returns the CSS grid columns that span the replicas with the given indexes. The grid's columns
+ * alternate between replicas and cables.
+ */
+const columnsSpanning = (...rows: number[]) => ({
   gridColumn: `${2 * Math.min(...rows) + 1} / ${2 * Math.max(...rows) + 2}`,
 });
 
@@ -25,20 +31,20 @@ function Reads({ labels, snapshot: { rows } }: Props) {
   const { text, words } = labels;
   return rows.map(({ host, asked, reads: { median, counts } }, own) => {
     const reached = rows.flatMap((row, at) => (at !== own && asked.includes(row.host) ? [at] : []));
-    const others = asked.filter((one) => one !== host).map((one) => nameOf(labels, one));
+    const others = asked.filter((other) => other !== host).map((one) => nameOf(labels, one));
     const problems = resultCounts(words, counts, [...UNANSWERED, 'stale']).join(', ');
     return (
       <div key={host} className="spread-read" data-end={2 * own >= rows.length || undefined}>
-        <p style={asked.length > 0 || problems ? undefined : over(own)}>
+        <p style={asked.length > 0 || problems ? undefined : columnsSpanning(own)}>
           <b>{nameOf(labels, host)}</b>{' '}
           {asked.length > 0 &&
             (others.length > 0 ? text.spread.asks(others.join(', ')) : text.spread.alone)}{' '}
           {problems && <b data-tone="bad">✕ {problems} </b>}
         </p>
         {reached.map((at) => (
-          <i key={at} style={over(own, at)} data-back={at < own || undefined} />
+          <i key={at} style={columnsSpanning(own, at)} data-back={at < own || undefined} />
         ))}
-        <b style={over(own)}>
+        <b style={columnsSpanning(own)}>
           {median === 'never' ? text.waits.never : median === null ? '–' : shortTime(median)}{' '}
         </b>
       </div>
@@ -56,7 +62,7 @@ export function SpreadView({ labels, snapshot }: Props) {
     <Frame labels={labels} title={text.spread.title} className="large-frame" showsLatency>
       <div className="spread-view" style={{ gridTemplateColumns: columns }}>
         {rows.map(({ host, isNew }, at) => (
-          <i key={host} style={over(at)} data-new={isNew || undefined} />
+          <i key={host} style={columnsSpanning(at)} data-new={isNew || undefined} />
         ))}
         <div className="spread-places">
           {rows.map(({ host, cable }, at) => [
@@ -87,7 +93,7 @@ export function SpreadView({ labels, snapshot }: Props) {
           {rows.map(({ host, value, isNew }, at) => (
             <b
               key={host}
-              style={over(at)}
+              style={columnsSpanning(at)}
               data-tone={write ? (isNew ? 'ok' : 'wait') : undefined}
               data-writer={host === write?.host || undefined}
             >

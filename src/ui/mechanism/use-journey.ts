@@ -6,14 +6,17 @@ import { trackLength, trackPosition } from '../systems/track-position.ts';
 /** A position that is older than this is marked as stale. */
 export const STALE_AFTER: Micros = 10_000_000;
 
-/** A moving client's state at the playhead. Positions are in metres from the start of its route. */
+/**
+ * The state of a moving client, such as a delivery rider, at the current simulated time. Positions
+ * are in metres from the start of its route.
+ */
 export interface Journey {
   readonly length: number;
   readonly key: string;
   readonly position: number;
   /**
-   * What the watching client has read: the last position and the furthest so far. Null before its first read, or
-   * if its last read failed.
+   * The last position that the watching client read, and the furthest position that it has read so
+   * far. It is null before the first read, or if the last read failed.
    */
   readonly lastRead: {
     readonly position: number;
@@ -21,7 +24,10 @@ export interface Journey {
     readonly furthest: number;
   } | null;
   readonly isRefused: boolean;
-  /** Time since the tracked client last wrote its position. Null before its first write, or if its last write failed. */
+  /**
+   * The time since the moving client last wrote its position. It is null before the first write, or
+   * if the last write failed.
+   */
   readonly sinceLastWrite: Micros | null;
 }
 

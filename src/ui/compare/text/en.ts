@@ -20,8 +20,8 @@ function differOf({
     interventionsDiffer && 'the interventions',
     seeds && 'the seeds',
   ];
-  const those = what.filter((one) => one !== false);
-  return those.length === 0 ? 'So far all are alike.' : `Only ${list(those, 'and')} differ.`;
+  const differences = what.filter((difference) => difference !== false);
+  return differences.length === 0 ? 'So far all are alike.' : `Only ${list(differences, 'and')} differ.`;
 }
 
 interface Payers {
@@ -51,13 +51,19 @@ const compareMessages = (nouns: ValueNounsEn) => ({
     `Settings, system ${p.systemNumber}: ${p.settingsSummary}`,
   ownInterventions: 'as it went',
   otherInterventions: 'other interventions',
-  /** Shown when a client cannot send because it is waiting for a reply. `systems` lists the runs affected. */
+  /**
+   * The notice for a client that cannot send because it is waiting for a reply. `waitingSystems`
+   * lists the runs in which it is waiting.
+   */
   busy: (p: { clientName: string; waitingSystems: readonly string[] }) =>
     `One ${nouns === money ? 'payment' : 'request'} at a time: ${p.clientName} still waits in system ${list(p.waitingSystems, 'and')}.`,
-  /** Row labels, shared with the dashboard. */
+  /** The row labels, which the dashboard also uses. */
   rows,
   tabs: { label: 'Map or writes', map: 'Map', writes: 'Writes' },
-  /** One sentence of the headline. `clause` is one of `payments` or `requests`. */
+  /**
+   * One sentence of the headline. `clause` is a text from `payments` or `requests` in this
+   * catalogue.
+   */
   under: (p: { names: string; clause: string; isPhrase: boolean }) =>
     p.isPhrase ? `${p.names}: ${p.clause}.` : `Under ${p.names}, ${p.clause}.`,
   payments: {

@@ -7,8 +7,8 @@ import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
 function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
   const what = [systems && 'system', interventions && 'interventions', seeds && 'seed'];
-  const those = what.filter((one) => one !== false);
-  return those.length === 0 ? 'Abhi sab ek jaise hain.' : `Fark sirf yeh hai: ${those.join(', ')}.`;
+  const differences = what.filter((difference) => difference !== false);
+  return differences.length === 0 ? 'Abhi sab ek jaise hain.' : `Fark sirf yeh hai: ${differences.join(', ')}.`;
 }
 
 const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({

@@ -7,8 +7,8 @@ import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
 function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
   const what = [systems && 'सिस्टम', interventions && 'interventions', seeds && 'seed'];
-  const those = what.filter((one) => one !== false);
-  return those.length === 0 ? 'अभी सब एक जैसे हैं।' : `फ़र्क़ सिर्फ़ यह है: ${those.join(', ')}।`;
+  const differences = what.filter((difference) => difference !== false);
+  return differences.length === 0 ? 'अभी सब एक जैसे हैं।' : `फ़र्क़ सिर्फ़ यह है: ${differences.join(', ')}।`;
 }
 
 const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({

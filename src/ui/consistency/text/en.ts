@@ -14,7 +14,7 @@ interface InvariantBreachParams {
   readonly expected: number;
 }
 
-const are = (n: number, one: string, many: string): string => (n === 1 ? one : many);
+const are = (n: number, singular: string, plural: string): string => (n === 1 ? singular : plural);
 
 export const en = {
   title: 'Check a history',
@@ -87,7 +87,9 @@ export const en = {
   },
   about: (p: { historyId: string; historySummary: string }) =>
     `${p.historyId}: ${p.historySummary}.`,
-  /** Says that from event `at` onwards, no order of the operations can explain the history. */
+  /**
+   * Says that from `violationPosition` onwards, no order of the operations can explain the history.
+   */
   since: (p: { violationPosition: string }) => `No order is left since ${p.violationPosition}.`,
   asBars: 'Which models and systems allow this?',
   undecided: {
@@ -306,7 +308,10 @@ export const en = {
         means: 'No two answers are the same.',
       },
     },
-    /** Messages for violated invariants. The parameter `of` names the account, wallet or element. */
+    /**
+     * Messages for violated invariants. The parameter `subject` names the account, wallet or
+     * element.
+     */
     breaches: {
       'double-booking': (p: InvariantBreachParams) =>
         `Violated: two writes to “${p.subject}” started from the same version, and both were confirmed`,

@@ -157,7 +157,7 @@ export const en = {
       'A sticky session, on one replica, keeps what you saw in sight (monotonic reads). After a move you may read an older value.',
   },
   message: {
-    /** Opens the menu of all messages from the keyboard. */
+    /** The label of the button with which keyboard users open the menu of all messages. */
     inFlight: (p: { messageCount: number }) => `Messages in flight: ${count(p.messageCount)}`,
     /** Shown when the user's press on the map hits several messages. */
     which: 'Which message?',

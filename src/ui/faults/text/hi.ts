@@ -6,7 +6,7 @@ import type { HostPairSummary } from './shapes.ts';
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} केबल` : list(cables, 'और');
 
-/** Names the messages between these hosts, as the subject of a sentence. */
+/** Describes which hosts' messages a fault affects, as the subject of a sentence. */
 function messagesAlong(directions: HostPairSummary): string {
   switch (directions.kind) {
     case 'one':

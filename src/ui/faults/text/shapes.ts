@@ -11,4 +11,8 @@ export interface HostPairNames {
   readonly to: string;
 }
 
+/**
+ * Whether messages from one host reach another. `hears` means that they do, `both` that they are
+ * blocked and held, and `still` that one of the hosts has crashed or is paused.
+ */
 export type LinkState = 'hears' | 'blocked' | 'held' | 'both' | 'cut' | 'still';

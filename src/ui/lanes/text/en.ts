@@ -21,7 +21,7 @@ export const en = {
     violation: 'other violation',
     fault: 'fault',
   },
-  /** The parts of the sentence that a screen reader gets for a lane. */
+  /** The entries from here on are the parts of a lane's description for screen readers. */
   empty: 'none.',
   answered: (p: Share) => `${count(p.answered)} of ${count(p.asked)} answered.`,
   inFault: (p: Share) => `During the fault, ${count(p.answered)} of ${count(p.asked)}.`,

@@ -1,4 +1,7 @@
-/** Counted logs on the grid, each with a name and a status. */
+/**
+ * Draws how many of the confirmed writes each replica has, as a log grid with a name and a status
+ * in each row.
+ */
 import type { CSSProperties, ReactNode } from 'react';
 import type { CellState, LogCell, LogColumn } from '../../../engine/internal.ts';
 import { personInitial, personName } from '../../text/names.ts';
@@ -14,7 +17,10 @@ import './count.css';
 export interface CountedRow {
   readonly name: ReactNode;
   readonly status: ReactNode;
-  /** The index of the row that answered the latest read sent to this one. */
+  /**
+   * The index of the row whose replica answered the latest read that was sent to this row's
+   * replica.
+   */
   readonly answeredBy?: number;
 }
 
@@ -37,14 +43,16 @@ export function CountGrid(props: {
   readonly title: string;
   readonly rows: readonly CountedRow[];
   readonly columns: readonly LogColumn[];
-  /** How many entries come before the logs part. */
+  /**
+   * The number of entries before the point where the logs diverge, or null if they do not diverge.
+   */
   readonly fork: number | null;
 }) {
   const { labels, rows, fork } = props;
   const { words, text, custom } = labels;
   const [widthRef, availableWidth] = useAvailableWidth();
   const isCompact = useBreakpoint('compact');
-  const lookOf = ({ state, clients }: LogCell, number: number | '', isWide: boolean) => {
+  const appearanceOf = ({ state, clients }: LogCell, number: number | '', isWide: boolean) => {
     const badgeOf = isWide && !isCompact ? personName : personInitial;
     return {
       shape: state,
@@ -56,7 +64,7 @@ export function CountGrid(props: {
     props.columns,
     fork,
     availableWidth,
-    (...cell) => widthFor(lookOf(...cell)),
+    (...cell) => widthFor(appearanceOf(...cell)),
   );
   const heads = columns.map(({ before, count }, at): GridColumn => {
     const name = count > 1 ? `${before + 1}–${before + count}` : `${before + 1}`;
@@ -69,7 +77,7 @@ export function CountGrid(props: {
     runsIn(row).map((run): GridCell | null => {
       if (!run) return null;
       const { cell, count, span, number } = run;
-      const drawn = lookOf(cell, hasRuns || cell.state !== 'missing' ? number : '', isWide);
+      const drawn = appearanceOf(cell, hasRuns || cell.state !== 'missing' ? number : '', isWide);
       return { ...drawn, span, name: nameOf(labels, cell, count) };
     });
   return (

@@ -1,4 +1,7 @@
-/** The log view by count: what each replica has of all the confirmed writes, and how they add up. */
+/**
+ * The log view that counts writes. It shows how many of the confirmed writes each replica has, and
+ * a summary that splits them into replicated, partly replicated and lost writes.
+ */
 import { Fragment } from 'react';
 import type { CellState, CountSnapshot } from '../../../engine/internal.ts';
 import { count } from '../../text/format.ts';
@@ -24,7 +27,7 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   const { role, request, results } = snapshot.rows[row]!;
   const unanswered = results.refused + results.timedOut;
   const failures = resultCounts(labels.words, results, UNANSWERED)
-    .map((one) => one.replaceAll(' ', '\u00a0'))
+    .map((failure) => failure.replaceAll(' ', '\u00a0'))
     .join(', ');
   const sum = (state: CellState, some = columns) =>
     writesIn(some.filter(({ cells }) => cells[row]?.state === state));
@@ -40,18 +43,21 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
       : behind > 0
         ? ['wait', text.log[role === 'service' ? 'missing' : 'behind'](behind)]
         : ['plain', confirmed > 0 ? text.log.has(writesIn(surviving)) : text.log.empty];
-  // A confirmed write is named on its entry.
+  // Add a note about the latest request, unless it is a confirmed write, whose client is already
+  // shown on its log entry.
   const isNoted =
     request && (request.op.f === 'read' || !['ok', 'atRisk', 'lost'].includes(request.result));
   const refusals = unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered));
-  // A system's own label makes the count the headline. Otherwise it follows, unless the note already gives the only one.
+  // If the loaded system has its own label for unanswered requests, their count is the headline.
+  // Otherwise it follows the headline, unless the only unanswered request is the one in the note.
   const isOnlyNoted =
     unanswered === 1 && isNoted && ['refused', 'timedOut'].includes(request.result);
-  // A system that sums the view up in its own words does without the totals.
+  // Leave out the count of failures if the loaded system has its own summary.
   const total = unanswered > 0 && !labels.custom('summary') && !refusals && !isOnlyNoted && (
     <b data-tone="bad"> {failures}</b>
   );
-  // A short log can be counted at a glance, so what the phone saw takes the place of its length.
+  // A short log can be counted at a glance, so show the client's latest request instead of the
+  // log's length.
   if (isNoted && confirmed <= SHORT_LOG && !losses)
     return (
       <span className="log-request">
@@ -64,7 +70,10 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
       <strong data-tone={refusals ? 'bad' : tone}>{refusals || words}</strong>{' '}
       {refusals && isNoted && <span className="sr-only">{words} </span>}
       <small>
-        {/* There is no room for three facts, so a total takes the place of the phone's request. */}
+        {/*
+         * There is no room for three facts, so the count of failures replaces the note about the
+         * client's request.
+         */}
         {total || (isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words)}
         {late > 0 && !isNoted && !refusals && !total && text.log.caughtUp(late)}
       </small>
@@ -81,7 +90,7 @@ export function CountView({ labels, snapshot }: Props) {
     const role = custom(kind) ?? (kind === 'service' ? '' : text.log.roles[kind]);
     const isRead = request?.op.f === 'read' && ['ok', 'stale'].includes(request.result);
     return {
-      answeredBy: snapshot.rows.findIndex((one) => isRead && one.host === request.answeredBy),
+      answeredBy: snapshot.rows.findIndex((other) => isRead && other.host === request.answeredBy),
       name:
         kind === 'discarded' ? (
           <RowName name={role} detail={nameOf(host)} isPlain />

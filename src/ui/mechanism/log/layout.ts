@@ -1,26 +1,33 @@
-/** Arranges a snapshot's rows, columns and labels for drawing. */
+/**
+ * Lays out the log view that has a column for each write. It orders and merges the replicas' rows,
+ * and drops the least important columns until the rest fit the available width.
+ */
 import type { Scenario, LogCell, WriteColumn, WritesSnapshot } from '../../../engine/internal.ts';
 import { latitudeOf } from '../labels.ts';
 
-/** With more rows than this, the neighbours of one region share a name, or a row. */
+/** With more replicas than this, the replicas of a region share one label, or even one row. */
 export const NAMED_ROWS = 5;
-/** The least widths of a write, and of the sign for left-out writes, in em. */
-const WRITE = 2.2;
-const GAP = 1.5;
+/** The minimum width of a write's column, in em. */
+const WRITE_WIDTH = 2.2;
+/** The width of the ellipsis that replaces omitted writes, in em. */
+const GAP_WIDTH = 1.5;
 
 type Row = WritesSnapshot['rows'][number];
 
 export interface PlacedRow extends Row {
-  /** The places of its replicas in a column's `cells`. */
+  /** The indexes of this row's replicas in each column's `cells`. */
   readonly at: readonly number[];
   readonly side: number;
   readonly startsGroup: boolean;
-  /** The host or region that is written beside it. */
+  /** The host or region whose name is shown next to the row, or null to show no name. */
   readonly label: string | null;
 }
 
-/** The newest write is still on its way, and a read stands only where it was answered, so neither counts. */
-function holdSame({ columns }: WritesSnapshot, a: number, b: number): boolean {
+/**
+ * Returns true if the replicas at indexes `a` and `b` hold the same writes. It ignores the newest
+ * write, which may still be in transit, and reads, which appear only at the replica that answered.
+ */
+function holdSameWrites({ columns }: WritesSnapshot, a: number, b: number): boolean {
   const writes = columns.filter(
     ({ cells }) => !cells.some((cell) => cell?.state === 'read' || cell?.state === 'stale'),
   );
@@ -29,7 +36,11 @@ function holdSame({ columns }: WritesSnapshot, a: number, b: number): boolean {
     .every(({ cells }) => !cells[a] === !cells[b] && cells[a]?.term === cells[b]?.term);
 }
 
-/** By side, and from north to south as on the map. Among many, a region has one row until its replicas differ. */
+/**
+ * Returns the rows to draw, grouped by side of the partition and ordered from north to south, as on
+ * the map. If there are many replicas, those of a region share one row as long as they hold the
+ * same writes.
+ */
 export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedRow[] {
   const { rows, sides } = snapshot;
   const all = rows.map((row, at) => ({
@@ -40,7 +51,7 @@ export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedR
   const northOf = (row: (typeof all)[number], field: 'side' | 'region') =>
     Math.max(
       ...all
-        .filter((one) => one[field] === row[field])
+        .filter((other) => other[field] === row[field])
         .map(({ host }) => latitudeOf(scenario, host)),
     );
   const sorted = all.toSorted(
@@ -57,7 +68,7 @@ export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedR
     if (
       group.some(
         ({ at, role }) =>
-          (role === 'down') !== (row.role === 'down') || !holdSame(snapshot, row.at, at),
+          (role === 'down') !== (row.role === 'down') || !holdSameWrites(snapshot, row.at, at),
       )
     )
       return {
@@ -66,19 +77,26 @@ export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedR
         label: group[(group.length - 1) >> 1] === row ? row.region : null,
       };
     if (group[0] !== row) return [];
-    const { role } = group.find((one) => one.role === 'leader') ?? row;
+    const { role } = group.find((member) => member.role === 'leader') ?? row;
     return { ...alone, role, host: row.region, label: row.region, at: group.map(({ at }) => at) };
   });
 }
 
+/** A column of the grid: a write, a gap that replaces omitted writes, or empty space. */
 export interface Slot extends Pick<WriteColumn, 'id' | 'marks' | 'skipped'> {
-  /** Null for left-out writes, and for the room that the next ones will take. */
+  /**
+   * The write in this slot. It is null for a gap, and for the empty space that is reserved for
+   * future writes.
+   */
   readonly column: WriteColumn | null;
   readonly width: number;
 }
 
-/** Leaves a column out. The next one takes over its marks, and counts it among the skipped. */
-function without(columns: readonly WriteColumn[], at: number): WriteColumn[] {
+/**
+ * Removes the column at index `at`. The next column inherits its marks (faults and repairs), and
+ * counts it as skipped.
+ */
+function withoutColumn(columns: readonly WriteColumn[], at: number): WriteColumn[] {
   const gone = columns[at]!;
   const next = columns[at + 1];
   const skipped = at === 0 ? 0 : gone.skipped + 1 + (next?.skipped ?? 0);
@@ -86,40 +104,44 @@ function without(columns: readonly WriteColumn[], at: number): WriteColumn[] {
   return columns.toSpliced(at, 2, ...(next ? [{ ...next, skipped, marks }] : []));
 }
 
-/** Drops the least important columns until each of the others has room for its text. Widths are in em. */
+/**
+ * Returns the columns to draw. The least important columns are dropped until each remaining column
+ * has room for its text. Widths are in em.
+ */
 export function placeColumns(
   snapshot: WritesSnapshot,
   capacity: number,
   availableWidth: number,
   widthOf: (cell: LogCell) => number,
 ): Slot[] {
-  const blank = { column: null, marks: [], skipped: 0, width: WRITE };
+  const blank = { column: null, marks: [], skipped: 0, width: WRITE_WIDTH };
   const widths = new Map(
     snapshot.columns.map(({ id, cells }) => [
       id,
-      Math.max(WRITE, ...cells.map((cell) => (cell ? widthOf(cell) : 0))),
+      Math.max(WRITE_WIDTH, ...cells.map((cell) => (cell ? widthOf(cell) : 0))),
     ]),
   );
   for (let { columns } = snapshot; ;) {
     const written = columns.flatMap((column): Slot[] => {
       const { id, skipped, marks } = column;
       const slot = { ...blank, id, column, marks, width: widths.get(id)! };
-      return skipped > 0 ? [{ ...blank, id: `gap ${id}`, skipped, width: GAP }, slot] : [slot];
+      return skipped > 0 ? [{ ...blank, id: `gap ${id}`, skipped, width: GAP_WIDTH }, slot] : [slot];
     });
     const used = written.reduce((sum, { width }) => sum + width, 0);
     const ranks = columns.map(({ rank }) => rank);
     const last = Math.max(0, ...ranks);
-    if (used + GAP > availableWidth && last > 0) {
-      columns = without(columns, ranks.indexOf(last));
+    if (used + GAP_WIDTH > availableWidth && last > 0) {
+      columns = withoutColumn(columns, ranks.indexOf(last));
       continue;
     }
-    // One is always free, for a mark after the last write.
-    const length = Math.floor(Math.min(capacity + 1.5, availableWidth / WRITE) - used / WRITE);
+    // Always keep at least one empty column, so that a fault or repair after the last write can be
+    // marked.
+    const length = Math.floor(Math.min(capacity + 1.5, availableWidth / WRITE_WIDTH) - used / WRITE_WIDTH);
     const free = Array.from({ length: Math.max(1, length) }, (_, at) => ({
       ...blank,
       id: `free ${at}`,
       marks: at === 0 ? snapshot.marks : [],
-      width: length > 0 ? WRITE : GAP,
+      width: length > 0 ? WRITE_WIDTH : GAP_WIDTH,
     }));
     return [...written, ...free];
   }

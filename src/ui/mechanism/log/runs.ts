@@ -1,13 +1,20 @@
-/** Fits a long log into its width: a numbered box for each entry while they fit, and then a wide cell for each run. */
+/**
+ * Fits a log into the available width. While there is room, each entry gets a numbered box.
+ * Otherwise, consecutive entries with the same state are merged into a "run", which is drawn as one
+ * wide cell with a count.
+ */
 import { sum } from 'd3-array';
 import type { LogCell, LogColumn } from '../../../engine/internal.ts';
 
-/** A log of so few entries leaves its width to the words beside it. */
+/**
+ * A log with at most this many entries is drawn compactly, which leaves more width for the text
+ * next to it.
+ */
 export const SHORT_LOG = 3;
-/** The width of one entry's box where there is room, in em. */
+/** The width of one entry's box when there is enough room, in em. */
 const BOX = 3;
 
-/** `before` counts the entries to its left. */
+/** A column with its position. `before` is the number of entries to its left. */
 type Placed = LogColumn & { readonly before: number };
 
 export const writesIn = (columns: readonly LogColumn[]): number =>
@@ -16,7 +23,10 @@ export const writesIn = (columns: readonly LogColumn[]): number =>
 export const isLoss = ({ cells }: LogColumn): boolean =>
   cells.some((cell) => cell?.state === 'lost' || cell?.state === 'at-risk');
 
-/** Splits a list before each item that `isLike` does not join to the previous one. */
+/**
+ * Splits a list into runs of consecutive items. `isLike` decides whether an item joins the run of
+ * the item before it.
+ */
 function runsOf<T>(items: readonly T[], isLike: (a: T, b: T) => boolean): T[][] {
   const runs: T[][] = [];
   for (const [at, item] of items.entries())
@@ -31,7 +41,11 @@ function joined(run: readonly LogColumn[], row: number): LogCell | null {
   return first ? { ...first, clients: [...clients].slice(-2) } : null;
 }
 
-/** `widthOf` gives the em that a cell needs, as a box or as a wide cell. No run crosses the `fork`. */
+/**
+ * Merges the columns into runs where necessary, and computes their widths. `widthOf` returns the
+ * width in em that a cell needs, as a numbered box or as a wide cell. No run crosses `fork`, the
+ * position at which the logs diverge.
+ */
 export function placeRuns(
   given: readonly LogColumn[],
   fork: number | null,
@@ -41,9 +55,9 @@ export function placeRuns(
   const needOf = ({ cells }: LogColumn, number: number, isWide: boolean) =>
     Math.max(0, ...cells.map((cell) => (cell ? widthOf(cell, number, isWide) : 0)));
   let total = 0;
-  const placed = given.map((one) => ({ ...one, before: (total += one.count) - one.count }));
+  const placed = given.map((column) => ({ ...column, before: (total += column.count) - column.count }));
   const isShort = total <= SHORT_LOG;
-  const boxes = sum(given.map((one, at) => needOf(one, at + 1, false)));
+  const boxes = sum(given.map((column, at) => needOf(column, at + 1, false)));
   const hasRuns = !isShort && (total > given.length || boxes > availableWidth);
   const isWide = isShort || hasRuns;
   const isAlike = (a: Placed, b: Placed, row: number) =>
@@ -55,7 +69,8 @@ export function placeRuns(
       cells: run[0]!.cells.map((_, row) => joined(run, row)),
     }),
   );
-  // All columns have one scale, except those whose text needs more.
+  // Make each column's width proportional to its number of writes, except for columns whose text
+  // needs more room.
   const needs = columns.map((column, at) =>
     needOf(column, hasRuns ? column.count : at + 1, isWide),
   );
@@ -74,7 +89,8 @@ export function placeRuns(
   const runsIn = (row: number) =>
     runsOf(
       columns,
-      // What a row lacks for good is not added to what it still waits for.
+      // Among the writes that a row is missing, do not merge the lost writes with those that may
+      // still arrive.
       (a, b) =>
         isAlike(a, b, row) && (a.cells[row]?.state !== 'missing' || isLoss(a) === isLoss(b)),
     ).flatMap((run, at) => {

@@ -1,4 +1,7 @@
-/** Raft's logs in panels, one for each moment. The number in an entry is its term. */
+/**
+ * Draws the Raft logs of all replicas, with one panel for each point in time. The number in an
+ * entry is its term.
+ */
 import type { CSSProperties } from 'react';
 import type { LogCell, TermsSnapshot } from '../../../engine/internal.ts';
 import { moment } from '../../text/format.ts';
@@ -10,7 +13,7 @@ import type { Labels } from '../labels.ts';
 import { Frame } from '../parts.tsx';
 import './terms.css';
 
-const LEAST_COLUMNS = 3;
+const MIN_COLUMNS = 3;
 
 function entryOf({ text: { terms, writes }, words }: Labels, cell: LogCell): GridCell {
   const { state, term = 0, isCommitted, clients, replaces } = cell;
@@ -33,7 +36,10 @@ function Panel(props: {
   readonly panel: TermsSnapshot['panels'][number];
   readonly letter: string | null;
   readonly length: number;
-  /** A narrow panel has no room for a term in its rows, so its caption names the leader's. */
+  /**
+   * True if the panel is too narrow to show each replica's term. The caption then gives the
+   * leader's term.
+   */
   readonly isNarrow: boolean;
 }) {
   const { labels, panel, letter, isNarrow } = props;
@@ -84,7 +90,7 @@ export function TermsView(props: { readonly labels: Labels; readonly snapshot: T
   const { panels, capacity } = props.snapshot;
   const text = labels.text.terms;
   const length = Math.max(
-    LEAST_COLUMNS,
+    MIN_COLUMNS,
     ...panels.map(({ columns }) => 1 + columns.findLastIndex(({ cells }) => cells.some(Boolean))),
   );
   const isNarrow = capacity > 2;

@@ -1,4 +1,7 @@
-/** The log view, write by write: a row for each replica and a column for each write. */
+/**
+ * The log view that shows individual writes, with a row for each replica and a column for each
+ * write.
+ */
 import type { LogCell, WriteColumn, WritesSnapshot } from '../../../engine/internal.ts';
 import { count } from '../../text/format.ts';
 import { personInitial, personName, placeName, shortPlaceName } from '../../text/names.ts';
@@ -18,7 +21,10 @@ import './writes.css';
 type Text = Labels['text']['writes'];
 type Named = keyof Text['shapes'];
 
-/** These keep their own colour, whichever side made the write. */
+/**
+ * The shapes that have a fixed colour, instead of the colour of the partition side that made the
+ * write.
+ */
 const UNCOLOURED: readonly Shape[] = ['elected', 'discarded', 'at-risk', 'lost', 'read', 'stale'];
 
 function shapeOf({ state, isAcknowledger, isLate }: LogCell, { cells }: WriteColumn) {
@@ -28,7 +34,7 @@ function shapeOf({ state, isAcknowledger, isLate }: LogCell, { cells }: WriteCol
   return cells.some((cell) => cell?.isAcknowledger) ? 'copied' : state;
 }
 
-/** The phone and the amount, so that the balances can be worked out. */
+/** Returns a write's clients and amount, from which the user can work out the balances. */
 const factsOf = ({ words }: Labels, { clients, amount }: LogCell, nameOf: typeof personName) => [
   ...clients.map((client) => nameOf(words, client)),
   ...(amount ? [words.outcome.sees({ valueSeen: amount })] : []),
@@ -53,7 +59,8 @@ function columnOf(text: Text, slot: Slot, before: Slot | undefined): GridColumn 
     width,
     kind: column ? undefined : skipped > 0 ? 'gap' : 'free',
     name: marks.length > 0 ? text.after(own ?? text.next, events.join(', ')) : own,
-    // A removed entry stands beside the one that took its index.
+    // A removed entry is drawn next to the entry that replaced it at the same index, so strike out
+    // its index.
     head:
       skipped > 0 ? (
         `+${count(skipped)}`
@@ -76,7 +83,10 @@ function columnOf(text: Text, slot: Slot, before: Slot | undefined): GridColumn 
   };
 }
 
-/** Names each shape in view, beside each colour in which it appears. */
+/**
+ * Renders a legend entry for each shape in the grid, with a sample of each colour in which the
+ * shape appears.
+ */
 function Legend({ text, rows }: { readonly text: Text; readonly rows: readonly GridRow[] }) {
   const cells = rows.flatMap((row) => row.cells);
   return (Object.keys(text.shapes) as Named[]).map((shape) => {
@@ -104,7 +114,8 @@ export function WritesView(props: {
   const { scenario, custom, words } = labels;
   const { writes: text, log } = labels.text;
   const { openPanel } = useActions();
-  // Beside another run, the traffic's writes are labelled only where they explain a wrong balance.
+  // In a side-by-side comparison, label a background write only if it helps to explain a wrong
+  // balance.
   const isBrief = useApp(({ comparedRuns }) => comparedRuns.length > 0);
   const [widthRef, availableWidth] = useAvailableWidth();
   const textOf = (cell: LogCell) => factsOf(labels, cell, personInitial).join(' ');
@@ -116,8 +127,8 @@ export function WritesView(props: {
   const cellOf = (row: PlacedRow, column: WriteColumn | null): GridCell | null => {
     const held = row.at.flatMap((at) => column?.cells[at] ?? []);
     const cell =
-      held.find((one) => one.isAcknowledger) ??
-      held.find((one) => one.state !== 'waiting') ??
+      held.find((candidate) => candidate.isAcknowledger) ??
+      held.find((candidate) => candidate.state !== 'waiting') ??
       held[0];
     if (!cell || !column) return null;
     const shape = shapeOf(cell, column);
@@ -132,7 +143,7 @@ export function WritesView(props: {
       request: cell.request,
       colour: UNCOLOURED.includes(shape) ? undefined : colourOf(cell.side),
       name: [...names, ...factsOf(labels, cell, personName)].join(', '),
-      // Low rows have room for the text once in each city.
+      // With many replicas the rows are short, so show the text only in each region's labelled row.
       text: row.label && !isBare ? textOf(cell) : undefined,
     };
   };
