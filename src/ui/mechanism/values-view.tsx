@@ -1,3 +1,8 @@
+/**
+ * The mechanism view that shows each replica's value. After a partition, it draws the value as
+ * branching into one branch per side, and merging again after the repair.
+ */
+
 import type { CSSProperties, ReactNode } from 'react';
 import type { ShownValue, ValueSide, ValuesSnapshot } from '../../engine/internal.ts';
 import { isRevealed } from '../../app/player/guided.ts';
@@ -41,13 +46,19 @@ function Value({
   );
 }
 
-/** The value before the partition. For a CRDT that includes confirmed writes that were still on their way. */
+/**
+ * Returns the value before the partition. For a CRDT, this includes confirmed writes that had not
+ * yet reached every replica.
+ */
 function startOf({ scenario }: Labels, { partition, initial }: ValuesSnapshot): number {
   if (!partition) return initial;
   return focusOf(scenario).merges ? partition.totalBefore : (partition.before?.data ?? initial);
 }
 
-/** What the confirmed writes add up to, and whether the replicas hold that. */
+/**
+ * Shows the total that the confirmed writes add up to, and warns if the replicas converged on a
+ * different value.
+ */
 function Sum({ labels, snapshot }: Props) {
   const { partition, initial, agree, replicas } = snapshot;
   const { values } = labels.text;
@@ -84,13 +95,16 @@ function Side(props: {
     side.hosts.every((host) => summary.refusedByHost?.[host] === 'all'),
   );
   const showsRefusals = useOnScreen(useApp((state) => isRevealed(state, 'refusals')));
-  // An open bet is not given away.
+  // While a lesson has not yet revealed its answer, show a write at risk as successful, so that the
+  // picture does not give the answer away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
   const request = isHidden ? { ...side.request, result: 'ok' as const } : side.request;
-  // A side that has said yes without one, as a shop's terminal may, is not refusing.
+  // A side that has confirmed writes without a quorum, as an offline card terminal may, does not
+  // count as refusing.
   const isRefusing = lacksQuorum && showsRefusals === true && writes === 0;
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
-  // A phone's request speaks for itself, unless there were others like it.
+  // Count the problems, but skip a single occurrence that the note about the user's request already
+  // reports.
   const problems = resultCounts(
     words,
     counts,

@@ -5,12 +5,15 @@ import type { Labels } from './labels.ts';
 import { percent } from './scales.ts';
 import './waits.css';
 
-/** A wait as a length, and what went wrong with the requests behind it. One without an end runs off the axis. */
+/**
+ * Draws the median latency of some requests as a bar, followed by counts of their failures. If the
+ * requests are never answered, the bar runs off the axis.
+ */
 export function WaitBar(
   props: Pick<Wait, 'median'> & {
     readonly labels: Labels;
     readonly span: number;
-    /** There is a route, but no answer came in time. */
+    /** True if the network has a route, but the requests timed out. */
     readonly isLate?: boolean;
     readonly counts?: Wait['counts'];
   },

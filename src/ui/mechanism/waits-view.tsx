@@ -6,6 +6,9 @@ import { Frame, RowName } from './parts.tsx';
 import { percent, spanFor } from './scales.ts';
 import { WaitBar } from './wait-bar.tsx';
 
+/**
+ * Shows the median latency that each place sees, as one group of bars for each period of the run.
+ */
 export function WaitsView(props: {
   readonly labels: Labels;
   readonly snapshot: WaitsSnapshot;

@@ -1,4 +1,6 @@
-/** Lazy-loads the dashboard (its code and its translations) once the opening has ended. */
+/**
+ * Lazily loads the dashboard's code and translations, once the app's guided introduction has ended.
+ */
 import { useCallback } from 'react';
 import { loadDashboard } from './text/load.ts';
 import type { Language } from '../../engine/internal.ts';

@@ -11,7 +11,8 @@ import './dashboard.css';
 /** Shows the playground's live metrics: the two meters, the latency, and the sentence about the other mode. */
 export function Dashboard({ text }: { readonly text: DashboardMessages }) {
   const view = useView(text);
-  // During a replay the requests behind the figures are not available yet.
+  // Disable the figures during a replay, because the requests that they link to are not available
+  // yet.
   const isFilling = useApp((state) => state.replayProgress !== null);
   return (
     <section className="dashboard" data-filling={isFilling || undefined} aria-label={text.label}>

@@ -1,4 +1,7 @@
-/** What the screen and the exported metrics both cover. */
+/**
+ * Defines which session guarantees and replicas are reported, so that the screen and the exported
+ * metrics agree.
+ */
 import type { Scenario, SessionStatus } from '../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 
@@ -15,8 +18,8 @@ export function hostsOf(scenario: Scenario): readonly string[] {
 }
 
 /**
- * The number of replicas to display: those of the service being viewed, or all replicas if the scenario offers no
- * choice of service or key.
+ * Returns the number of replicas to display: those of the service being viewed, or all replicas if
+ * the scenario offers no choice of service or key.
  */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;

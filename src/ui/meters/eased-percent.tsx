@@ -5,8 +5,9 @@ import { sharePercentText } from '../wording/figures.ts';
 const EASE_MS = 450;
 
 /**
- * A percentage that counts up or down to its new value. React renders the true value, and the animation overwrites
- * that text until it arrives. A paused run is not animated, so pictures of it are always exact.
+ * Renders a percentage that counts up or down to its new value. React renders the final value, and
+ * the animation overwrites that text until it ends. A paused run is not animated, so screenshots of
+ * it are always exact.
  */
 export function EasedPercent({ share }: { readonly share: number | null }) {
   const digits = useRef<HTMLSpanElement>(null);

@@ -4,7 +4,7 @@ import { SystemMeters } from '../systems/system-meters.tsx';
 import { LoadedMeters } from './meters.tsx';
 import { loadDashboard } from './text/load.ts';
 
-/** The meters of the run on screen, inside a panel that covers them. */
+/** Renders a compact copy of the run's meters, for use inside a panel that covers the dashboard. */
 export function HeadlineFigures() {
   const text = useLazy(loadDashboard);
   const columns = useMeteredColumns();

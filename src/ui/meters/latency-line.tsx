@@ -6,10 +6,10 @@ import { useOtherMode } from './use-other-mode.ts';
 import type { ViewProps } from './view.ts';
 import './latency-line.css';
 
-/** The first map of India in the chooser. Its delays are real ones. */
+/** The first map of India in the map chooser. Its latencies are realistic. */
 const INDIA = 'india-five-cities';
 
-/** The median latency of now, with the notes without which it would mislead. */
+/** Shows the current median latency, with any notes that are needed to interpret it correctly. */
 export function LatencyLine({ view, runName }: ViewProps & { readonly runName?: string }) {
   const text = view.text.latency;
   const { figures, note, isMainFigure } = latencyReading(view, useOtherMode(view));

@@ -1,7 +1,10 @@
 import { useApp, useMessages } from '../kit/context.ts';
 import { latencyNote } from '../wording/latency.ts';
 
-/** The notes that go with latencies of the whole run. It renders nothing if none applies. */
+/**
+ * Renders the caveats that apply to latency figures for the whole run, or nothing if there are
+ * none.
+ */
 export function LatencyNote() {
   const words = useMessages();
   const note = useApp(({ scenario, summary }) => latencyNote(words, scenario, summary.wholeRun));

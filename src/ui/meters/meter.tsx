@@ -6,7 +6,7 @@ import { EasedPercent } from './eased-percent.tsx';
 interface MeterProps {
   readonly kind: 'availability' | 'consistency';
   readonly reading: MeterReading;
-  /** The accessible name, which tells the meters of compared runs apart. */
+  /** The meter's accessible name. It must differ between the meters of compared runs. */
   readonly label: string;
   readonly heading: ReactNode;
   /** The meter shows this content after its other notes. */
@@ -15,7 +15,10 @@ interface MeterProps {
   readonly action?: ReactNode;
 }
 
-/** One card: a figure or a statement, a bar for each side, notes and a verdict. */
+/**
+ * Renders one meter as a card. The card has a percentage or a statement, a bar for each side of a
+ * partition, notes, and a verdict.
+ */
 export function Meter({ kind, reading, label, heading, children, action }: MeterProps) {
   const { gloss, tone, share, statement, bars, notes, hint, verdict } = reading;
   return (

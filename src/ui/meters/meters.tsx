@@ -12,23 +12,34 @@ import { useView } from './view.ts';
 import './meters.css';
 
 interface MetersProps {
-  /** For a place with little height. It shows the figures and verdicts, and as much more as its width allows. */
+  /**
+   * True for a compact variant, for places with little height. It shows the figures and verdicts,
+   * and more details only if there is enough width.
+   */
   readonly isBrief?: boolean;
-  /** Must be set if other meters are on screen too, so that their names differ. */
+  /**
+   * The run's name, which is added to the meters' accessible names. It must be set if other meters
+   * are on screen too.
+   */
   readonly runName?: string | undefined;
-  /** False where nothing can be pressed, or where the explanation is already open. */
+  /**
+   * False to leave out the buttons and links, in a non-interactive picture or where the explanation
+   * is already open.
+   */
   readonly hasControls?: boolean;
 }
 
 /**
- * The two meters of the run on screen, Availability and Consistency. They take their container's width, and its height
- * if it has one. Every size is in `em`, so the container's `font-size` scales them.
+ * Renders the Availability and Consistency meters of the run on screen. They fill their container's
+ * width, and its height if it has one. Every size is in `em`, so the container's `font-size` scales
+ * them.
  */
 export function Meters(props: MetersProps) {
   const text = useLazy(loadDashboard);
   return text && <LoadedMeters text={text} {...props} />;
 }
 
+/** Renders the two meters for a caller that has already loaded their text. */
 export function LoadedMeters({
   text,
   isBrief = false,
@@ -40,7 +51,8 @@ export function LoadedMeters({
   const { openPanel } = useActions();
   const seeWhy = useSeeWhy(view.metrics);
   const isRange = useApp(({ summary: { expectedBalance: range } }) => range?.least !== range?.most);
-  // The playground keeps its controls few, so its terms lead to the glossary only from the totals.
+  // Link the meters' headings to the glossary, except in the playground, which keeps its controls
+  // to a minimum.
   const linksTerms = useApp((state) => playgroundOf(state) === null) && hasControls && !isBrief;
   // Opening the explanation can seek to a time before the anomaly. The button must stay mounted then, so that the
   // focus can return to it.
@@ -63,7 +75,8 @@ export function LoadedMeters({
           {...named(availability.term)}
           action={
             hasControls &&
-            // The bar's Inspect opens only the first of several compared runs.
+            // Each compared run needs its own button for its totals, because the Inspect button in
+            // the bottom bar opens only the first run.
             runName !== undefined && (
               <button
                 type="button"

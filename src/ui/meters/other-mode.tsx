@@ -7,12 +7,17 @@ import { QuorumSteppers, firstWhatIfTab } from '../mode/mode.tsx';
 import { useOtherMode } from './use-other-mode.ts';
 import type { ViewProps } from './view.ts';
 
-/** Says what the other mode gives for the latest fault, and offers the ways to try more. Tunable has its steppers here. */
+/**
+ * Renders the row below the meters. It says how the other replication mode would have handled the
+ * latest fault, or, in Tunable mode, shows the R and W steppers. It also has the "What if?" and
+ * "Compare" buttons.
+ */
 export function OtherMode({ view }: ViewProps) {
   const { app, system, words } = useShell();
   const { openPanel } = useActions();
   const firstTab = useApp(firstWhatIfTab);
-  // A system has its own row of choices, with the steppers and What if? in it.
+  // A model of a real system has its own row of controls, which already includes the steppers and
+  // the "What if?" button.
   const hasSteppers = !system && isTuned(view.mode);
   return (
     <div className="other-mode" data-steppers={hasSteppers || undefined}>

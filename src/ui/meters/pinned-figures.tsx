@@ -4,7 +4,10 @@ import { HeadlineFigures } from './headline-figures.tsx';
 import { inOpening, inLesson } from '../../app/player/guided.ts';
 import './pinned-figures.css';
 
-/** The content of a panel that covers the dashboard, with the dashboard's figures pinned below it. */
+/**
+ * Wraps the content of a panel that covers the dashboard, and pins a compact copy of the meters
+ * below it.
+ */
 export function WithPinnedFigures({ children }: { readonly children: ReactNode }) {
   const hasFigures = useApp(
     (state) => state.comparedRuns.length === 0 && !inLesson(state) && !inOpening(state),

@@ -3,18 +3,23 @@ import { useApp, useShell } from '../kit/context.ts';
 
 const SHOWN_MS = 2500;
 
-/** Says for a moment that a switch of mode has replayed the run. Otherwise the past would seem to change by itself. */
+/**
+ * Briefly shows a note that switching the mode has replayed the run. Without it, past results would
+ * seem to change for no reason.
+ */
 export function ReplayedNote({ text }: { readonly text: string }) {
   const { store } = useShell().app;
   const [isShown, setShown] = useState(false);
-  // The first replay of the user's own request gets a longer notice.
+  // Skip this note while the longer notice about the replay is shown, which happens the first time
+  // that the user's own request is replayed.
   const hasNotice = useApp(({ notice }) => notice?.key === 'replayed');
   const mode = useApp((state) => state.mode);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const unsubscribe = store.subscribe((state, before) => {
       if (state.mode === before.mode) return;
-      // Opening another run can change the mode too, but it leaves no such step to undo.
+      // Check the undo history to recognize a mode switch. Opening another run can change the mode
+      // too, but adds no such undo step.
       const isSwitch = state.undoHistory.done.at(-1)?.kind === 'rule';
       clearTimeout(timer);
       setShown(isSwitch && before.playhead > 0);

@@ -8,7 +8,10 @@ import type { DashboardView } from './view.ts';
 /** How far the displayed run and the other mode may drift apart in playback time and still count as in sync. */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 
-/** The same run under the other mode, or null while that has not reached the moment on screen. */
+/**
+ * Returns the results of the same run in the other replication mode, which is simulated in the
+ * background. Returns null while that simulation has not caught up with the time on screen.
+ */
 export function useOtherMode({ words, metrics }: DashboardView) {
   const other = useApp(({ otherMode, showOtherMode, replayProgress, speed }) =>
     showOtherMode &&

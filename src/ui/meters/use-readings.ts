@@ -8,7 +8,10 @@ import { hasWrongPhone } from '../wording/expected-balance.ts';
 import { availabilityMeter, consistencyMeter } from '../wording/meters.ts';
 import type { DashboardView } from './view.ts';
 
-/** The name of the service whose requests the meters count, or undefined if the page already makes that clear. */
+/**
+ * Returns the name of the service whose requests the meters count, or undefined if the page already
+ * makes that clear.
+ */
 function useCountedService(scenario: Scenario): string | undefined {
   const shell = useShell();
   const { service, isFlow, hasFrontServices } = focusOf(scenario);
@@ -20,7 +23,7 @@ function useCountedService(scenario: Scenario): string | undefined {
     : undefined;
 }
 
-/** What the two meters say about the run on screen. */
+/** Returns the contents of the Availability and Consistency meters for the run on screen. */
 export function useMeterReadings(view: DashboardView) {
   const { text, scenario, metrics } = view;
   const verdicts = useVerdicts(scenario, metrics, metrics.live.judged);

@@ -6,7 +6,10 @@ import { verdictsOf } from '../wording/outcomes.ts';
 import type { Verdicts } from '../wording/outcomes.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 
-/** The checkers' verdicts. They are about the data on display, so one is green only if the system's invariants hold too. */
+/**
+ * Returns the checkers' verdicts for the displayed data. A verdict is shown in green only if the
+ * invariants of the whole system hold too.
+ */
 export function useVerdicts(scenario: Scenario, metrics: Metrics, outcomes: Outcomes): Verdicts {
   return verdictsOf(useMessages(), scenario, metrics, outcomes, {
     hasOtherBreach: useBrokenInvariants()?.length !== 0,

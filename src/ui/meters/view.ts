@@ -11,7 +11,10 @@ export interface ViewProps {
   readonly view: DashboardView;
 }
 
-/** While a run is replayed, the view shows how far it has come. */
+/**
+ * Returns the scenario, metrics and text that the dashboard displays. During a replay, the metrics
+ * are those of the part that has been replayed so far.
+ */
 export function useView(text: DashboardMessages): DashboardView {
   const [scenario, metrics, mode] = useApp(
     useShallow((state) => [

@@ -1,4 +1,7 @@
-/** A system's own controls: the data on display and its sliders. */
+/**
+ * The controls of a system (a model of a real service): a selector for the displayed data, and the
+ * system's sliders.
+ */
 import { useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { choicesInView, slidersOf, viewIn } from '../../app/run/choices.ts';
@@ -25,7 +28,10 @@ export function Dials({
   children,
 }: {
   readonly record: SystemRecord;
-  /** If the system has more sliders than this, they are only behind the settings button. */
+  /**
+   * If the system has more sliders than this, none is shown here, and the user reaches them through
+   * the settings button.
+   */
   readonly maxSliders?: number;
   readonly children: ReactNode;
 }) {
@@ -47,7 +53,10 @@ export function Dials({
   );
 }
 
-/** For Inspect and lessons, which have no table to choose a strategy from. */
+/**
+ * Renders the system's controls together with a dropdown for its strategy. The Inspect panel and
+ * lessons use this, because they do not show the table of strategies.
+ */
 export function DialsWithChoices({ record }: { readonly record: SystemRecord }) {
   const shell = useShell();
   const { ask } = useMessages().mode;
@@ -100,7 +109,8 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
   const label = useLazy(loadControls)?.views;
   const scenario = useApp((state) => state.scenario);
   const view = viewIn(record, scenario);
-  // Inspect can put another key on display. No view is selected then, so that choosing one leads back.
+  // The Inspect panel can display a key that belongs to none of the views. Select no view in that
+  // case, so that choosing any view triggers a change.
   const isOtherKey = scenario.shown !== undefined && scenario.shown.key !== view?.key;
   const gloss = fillInSettings(
     systemMessage(shell, `view.${view?.service}.${view?.key}.gloss`),

@@ -4,6 +4,7 @@ import { list } from '../text/format.ts';
 import { useActions, useApp, useShell, useMessages } from '../kit/context.ts';
 import './focus-selector.css';
 
+/** Renders a dropdown that selects which service and key the page displays. */
 export function FocusSelector() {
   const { and } = useMessages();
   const { language } = useShell();
@@ -12,9 +13,9 @@ export function FocusSelector() {
   const { label, keyNames, modeHeading, keyNouns } = FOCUS_LABELS[language];
   const all = focusOptions(scenario);
   const { service, valueKind } = focusOf(scenario);
-  const shown = all.findIndex((one) => one.service === service && one.valueKind === valueKind);
+  const shown = all.findIndex((option) => option.service === service && option.valueKind === valueKind);
   const ofService = all
-    .filter((one) => one.service === service)
+    .filter((option) => option.service === service)
     .map(({ key }) => keyNouns[key] ?? key);
   return (
     <div className="sight">

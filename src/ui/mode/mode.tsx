@@ -36,15 +36,20 @@ const loadSwitchedOff: Load<ComponentType> = async () =>
   (await import('./switched-off.tsx')).SwitchedOff;
 const loadDials = async () => (await import('./dials.tsx')).DialsWithChoices;
 
-/** Of several services the switch sets the one shown, but a single service must allow it. */
+/**
+ * Returns true if the mode switch must be disabled, because the scenario's only service is not
+ * switchable. With several services, the switch always works, and sets the mode of the displayed
+ * service.
+ */
 function hasFixedMode(state: State): boolean {
   const [first, second] = Object.values(state.scenario.services);
   return isPlainScenario(state) && !second && !first?.switchable;
 }
 
 /**
- * Shows the open system's own options (strategies), or else the three modes: CP, AP and Tunable. Above the dashboard it
- * leaves out What if? and the steppers of R and W, which stand there.
+ * Shows the strategies of the open system (a model of a real service), or else the three modes: CP,
+ * AP and Tunable. With `isAboveDashboard`, it leaves out the "What if?" button and the R and W
+ * steppers, because the dashboard has them.
  */
 export function ModeRow({ isAboveDashboard = false }: { readonly isAboveDashboard?: boolean }) {
   const opening = useApp(inOpening);
@@ -72,6 +77,10 @@ export function QuorumSteppers() {
   return <div className="quorums">{Quorums && createElement(Quorums)}</div>;
 }
 
+/**
+ * Shows the details of the current mode: the R and W steppers in Tunable mode, and notes about
+ * overridden levels and disabled safeguards.
+ */
 export function ModeNumbers({ hasSteppers = true }: { readonly hasSteppers?: boolean }) {
   const tuned = useApp((state) => isTuned(currentMode(state)));
   const hasSettings = useApp(
@@ -110,7 +119,9 @@ function ModeHeader() {
   );
 }
 
-/** Opens "What if?" at `panel`, or else at its first tab. */
+/**
+ * Renders a button that opens the "What if?" panel at the tab `panel`, or else at its first tab.
+ */
 export function SettingsButton({
   iconOnly = false,
   panel,
@@ -135,7 +146,10 @@ export function SettingsButton({
   );
 }
 
-/** The grid speaks of reads and payments, and in a lesson it would give the answer away. */
+/**
+ * Returns true if the grid of R and W combinations is available. Its text assumes reads and
+ * payments on plain wallets, and in a lesson it would give the answer away.
+ */
 export const offersQuorumGrid = (state: State): boolean =>
   isTuned(currentMode(state)) && hasPlainWallets(state.scenario) && !inLesson(state);
 
@@ -144,7 +158,7 @@ export function firstWhatIfTab(state: State): PanelId {
   return offersLayouts(state) ? 'replicas' : settingsTabFor(currentMode(state));
 }
 
-/** The tab under More that matters most in `mode`. */
+/** Returns the tab of advanced settings that is most relevant to `mode`. */
 export function settingsTabFor(mode: Mode): PanelId {
   if (hasLevels(mode)) return 'tunable';
   return isVoted(mode) ? 'elections' : 'model';
@@ -156,32 +170,32 @@ export function ModeToggle({ modes = MODES }: { readonly modes?: readonly Mode[]
   const name = useId();
   const mode = useApp(currentMode);
   const isFixed = useApp(hasFixedMode);
-  const calling = useApp((state) => promptOf(state) === 'mode');
+  const isPrompted = useApp((state) => promptOf(state) === 'mode');
   const changed = useApp(isChangedCp) && mode;
   const choose = (next: Mode) => {
-    if (calling && next === OPENING_SECOND_MODE) actions.proceed();
+    if (isPrompted && next === OPENING_SECOND_MODE) actions.proceed();
     else actions.setMode(next);
   };
   return (
     <fieldset className="mode-toggle" disabled={isFixed}>
       <legend>{words.mode.ask}</legend>
       <div>
-        {modes.map((each) => (
+        {modes.map((option) => (
           <label
-            key={each}
-            data-checked={each === mode}
-            className={calling && each === OPENING_SECOND_MODE ? 'call' : undefined}
+            key={option}
+            data-checked={option === mode}
+            className={isPrompted && option === OPENING_SECOND_MODE ? 'call' : undefined}
           >
             <input
               type="radio"
               name={name}
-              {...(calling && each === OPENING_SECOND_MODE && TAKES_FOCUS)}
-              value={each}
-              checked={each === mode}
-              onChange={() => choose(each)}
+              {...(isPrompted && option === OPENING_SECOND_MODE && TAKES_FOCUS)}
+              value={option}
+              checked={option === mode}
+              onChange={() => choose(option)}
             />
-            <b>{each === changed ? words.mode.changed : words.rules[each].technicalName}</b>{' '}
-            <small>{each === changed ? words.mode.mayBeWrong : words.rules[each].plainName}</small>
+            <b>{option === changed ? words.mode.changed : words.rules[option].technicalName}</b>{' '}
+            <small>{option === changed ? words.mode.mayBeWrong : words.rules[option].plainName}</small>
           </label>
         ))}
       </div>

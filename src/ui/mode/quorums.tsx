@@ -12,7 +12,10 @@ import { GradeMark } from '../meters/grade-mark.tsx';
 import { ANNOUNCED, SILENT } from '../kit/announced.ts';
 import './quorums.css';
 
-/** Says whether quorums overlap. Even if R + W > N, sloppy or region-local quorums may miss each other. */
+/**
+ * Returns a grade and a sentence about whether the read and write quorums overlap. Even if R + W >
+ * N, sloppy or region-local quorums may miss each other.
+ */
 function overlapOf(
   { tunable: messages }: Messages,
   { quorumAnalysis, values }: TunableService,
@@ -28,7 +31,8 @@ function overlapOf(
     return shared > 0 && isSerial(values.read)
       ? ({ grade: 'good', text: messages.paxos } as const)
       : ({ grade: 'partial', text: messages.localPaxos } as const);
-  // Adding the sizes proves nothing of quorums within a region.
+  // The R + W > N argument is shown only if both quorums can use any replica. It does not apply to
+  // quorums within a region.
   const isPlain = read.where === 'anywhere' && write.where === 'anywhere';
   if (shared > 0 && !standIns)
     return {
@@ -47,7 +51,7 @@ interface StepperProps {
 }
 
 interface StepProps extends StepperProps {
-  /** Null at the end of the range. */
+  /** The level that the button sets, or null if the range ends here. */
   readonly level: number | null;
   readonly label: string;
   readonly sign: string;
@@ -79,7 +83,8 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   const { need } = quorumAnalysis[field];
   const total = quorumAnalysis.replicas.length;
   const letter = LETTERS[field];
-  // The mode's own QUORUM is nobody's choice of a level, and its number says more.
+  // Show a level by its name only if someone chose it. For the mode's default QUORUM, the number is
+  // more informative.
   const isNamed = typeof values[field] === 'string' && origin[field] !== 'rule';
   const button = (by: number, label: string, sign: string) => {
     const next = Math.max(1, Math.min(total, need + by));
@@ -98,7 +103,10 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   );
 }
 
-/** The write quorum above the replicas and the read quorum below them, overlapping as little as they can. */
+/**
+ * Draws the replicas with the write quorum marked above them and the read quorum below, arranged so
+ * that the quorums overlap as little as possible.
+ */
 function Overlap({ replicas }: { readonly replicas: readonly QuorumReplica[] }) {
   const rank = ({ write, read }: QuorumReplica): number => Number(read) - Number(write);
   return (
@@ -112,7 +120,10 @@ function Overlap({ replicas }: { readonly replicas: readonly QuorumReplica[] }) 
   );
 }
 
-/** Steppers for W and R, and whether the quorums overlap. A press replays the run. */
+/**
+ * Renders steppers for W and R, and shows whether the quorums overlap. Changing a value replays the
+ * run.
+ */
 export function Quorums() {
   const words = useMessages();
   const tuner = useTuner();

@@ -7,7 +7,11 @@ import { standardCp } from '../../app/run/standard-cp.ts';
 import { isOwnable } from '../../app/state/destinations.ts';
 import { isSameRun } from '../../engine/internal.ts';
 
-/** Without this note, the harm of a missing safeguard, of local reads or of a forced failover would be taken for a property of the mode. */
+/**
+ * Renders a note if the user has weakened the mode, by disabling a safeguard, allowing local reads
+ * or forcing a failover. Without the note, the resulting anomalies would look like a property of
+ * the mode.
+ */
 export function SwitchedOff() {
   const words = useMessages();
   const { restoreStandardCp } = useActions();

@@ -4,8 +4,9 @@ import type { Run } from '../../engine/internal.ts';
 import { useShell } from '../kit/context.ts';
 
 /**
- * Returns the handlers for a button that replays `runOf()`. That run is prefetched from when the mouse or the focus
- * arrives until either leaves. A finger gives no warning, but some browsers leave the focus there for its next tap.
+ * Returns event handlers for a button that replays the run `runOf()`. The run is prefetched while
+ * the button is hovered or focused. Touch has no hover, but some browsers leave the button focused
+ * after a tap, which prefetches for the next tap.
  */
 export function useExpectedRun(runOf: () => Run | undefined) {
   const { store } = useShell().app;

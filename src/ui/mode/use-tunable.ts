@@ -21,7 +21,7 @@ export interface ModeSettingsEditor {
   readonly tunable: TunableService;
   readonly set: <F extends ModeField>(field: F, value: ModeValues[F]) => void;
   readonly setLevel: (field: 'read' | 'write', level: ModeValues['read']) => void;
-  /** The run that `setLevel` would replay. */
+  /** Returns the run that `setLevel` would replay, without changing anything. */
   readonly withLevel: (field: 'read' | 'write', level: ModeValues['read']) => Run;
   readonly setReplicationFactor: (count: number) => void;
   readonly setClientTimeout: (field: 'deadline' | 'retries', value: number) => void;
@@ -32,7 +32,7 @@ export interface ModeSettingsEditor {
 export function useTuner(): ModeSettingsEditor | null {
   const actions = useActions();
   const [run, savedTunableSettings, shown] = useApp(
-    useShallow(({ run: now, savedTunableSettings: laid, scenario }) => [now, laid, scenario.shown]),
+    useShallow(({ run: now, savedTunableSettings: saved, scenario }) => [now, saved, scenario.shown]),
   );
   return useMemo(() => {
     const tunable = tunableOf(run, savedTunableSettings, shown);

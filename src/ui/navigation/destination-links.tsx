@@ -1,3 +1,8 @@
+/**
+ * The header's navigation: links and menus for the app's main sections, which the code calls
+ * destinations.
+ */
+
 import { PLAYGROUNDS, addressOf } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { Dropdown } from '../kit/popup/dropdown.tsx';
@@ -8,7 +13,10 @@ import { useDestination, useDestinationText } from './use-destination.ts';
 import { pagesUnder } from '../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
 
-/** The playground is the run itself, and so the only destination that is no page. */
+/**
+ * The id of the playground. It is the only destination that has no page, because it shows the run
+ * itself.
+ */
 const PLAYGROUND = 'playground';
 
 function useLinkTo(target: PanelId) {
@@ -30,7 +38,7 @@ function PlainLink({ to }: { readonly to: PanelId }) {
   );
 }
 
-/** A link to a page, with a line about what one can do there. */
+/** Renders a link to a page, with a line that describes what the user can do there. */
 export function DescribedLink({
   to,
   className,
@@ -67,7 +75,7 @@ function PageMenu({ parent }: { readonly parent: PanelId }) {
   );
 }
 
-/** The destinations behind one button, for where a row of links does not fit. */
+/** Renders all main sections in one dropdown, for screens where a row of links does not fit. */
 export function DestinationMenu({ className = '' }: { readonly className?: string }) {
   const { navigation } = useMessages();
   const { title } = useDestinationText(useDestination());
@@ -90,7 +98,10 @@ export function DestinationMenu({ className = '' }: { readonly className?: strin
   );
 }
 
-/** Both layouts are rendered, because the first frame is prerendered without knowing the screen's size. */
+/**
+ * Renders the header's navigation. The layouts for wide screens and for phones are both rendered,
+ * and CSS hides one, because the page is prerendered without knowing the screen's size.
+ */
 export function Destinations() {
   const { navigation } = useMessages();
   return (

@@ -11,7 +11,10 @@ const TEXT = {
   hi: { title: 'मैनुअल', hint: 'पूरी जानकारी अंग्रेज़ी में; नए टैब में खुलेगा', changelog: 'क्या बदला' },
 };
 
-/** A site links to its own copy, which works offline. The single file has none, and needs the published one. */
+/**
+ * Returns the manual's URL, or null if there is none. A hosted site links to its own copy, which
+ * works offline. The single-file build has no copy, so it links to the published manual.
+ */
 function manualUrl(): string | null {
   if (import.meta.env.MODE !== 'single') return 'manual/';
   return publicUrl() ? new URL('manual/', publicUrl()).href : null;

@@ -5,7 +5,10 @@ import { ToolIcon } from '../kit/icons/icons.tsx';
 import { panelTitle } from '../kit/registry.ts';
 import { NavigationLink } from './link.tsx';
 
-/** A link, so that it works in the prerendered frame too. */
+/**
+ * Renders the header's search button. It is a real link, so that it also works in the prerendered
+ * page before the script has loaded.
+ */
 export function SearchLink() {
   const { language } = useShell();
   const { openPanel } = useActions();

@@ -5,7 +5,10 @@ import { findPage } from '../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
 import { inOpening, inLesson, isRecording } from '../../app/player/guided.ts';
 
-/** The title and hint of a page, or else of the playground. */
+/**
+ * Returns the title and description of a page. If `id` is not a page, it returns those of the
+ * playground.
+ */
 export function useDestinationText(id: PanelId) {
   const { navigation } = useMessages();
   const { language } = useShell();
@@ -15,7 +18,7 @@ export function useDestinationText(id: PanelId) {
     : { title: navigation.playground, hint: navigation.playgroundHint };
 }
 
-/** The entry of the header to which the screen belongs. */
+/** Returns the header's navigation entry that the current screen belongs to. */
 export function useDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(inLesson);
@@ -34,7 +37,10 @@ export function useDestination(): PanelId {
   return learning || isOnCourse ? 'learn' : system ? 'systems' : 'playground';
 }
 
-/** The most specific part comes first, because tabs and the history list truncate titles. */
+/**
+ * Returns the title of the current screen. The most specific part comes first, because browser tabs
+ * and the history list truncate titles.
+ */
 export function useScreenName(): string {
   const { app, navigation: text } = useMessages();
   const destination = useDestination();

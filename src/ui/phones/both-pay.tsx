@@ -5,6 +5,7 @@ import { useApp, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { pressBoth } from '../kit/offered.ts';
 
+/** Renders a button that makes both clients pay from their shared wallet at the same time. */
 export function BothPay() {
   const { app, screen, words } = useShell();
   const isOffered = useApp((state) => sharesWallet(state.run) && !inLesson(state));

@@ -110,7 +110,10 @@ function Versions(props: {
   );
 }
 
-/** Call before removing the pressed button, so that keyboard focus stays in the popover. */
+/**
+ * Moves the focus to the popover. Call this before removing the pressed button, so that the focus
+ * is not lost.
+ */
 const focusPopover = (button: HTMLElement): void =>
   button.closest<HTMLElement>('[popover]')?.focus();
 
@@ -145,7 +148,10 @@ function Lines({ client }: { readonly client: string }) {
   return <p className="own-acts-text">{text || OWN_ACTS[language].text.emptyText}</p>;
 }
 
-/** The last request's outcome, repeated here because the popover may cover the client's panel. */
+/**
+ * Shows the last request's outcome. It is repeated here because the popover may cover the client's
+ * panel.
+ */
 function LastOutcome({ client }: { readonly client: string }) {
   const words = useMessages();
   const phone = usePhone(client);

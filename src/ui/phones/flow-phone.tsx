@@ -22,7 +22,10 @@ export function FlowResult({ client }: { readonly client: string }) {
         <output {...(isScripted ? SILENT : announced({ order: 'action' }))}>
           <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
         </output>{' '}
-        {/* The countdown is outside the result, which would otherwise never hold still to be announced. */}
+        {/*
+         * Keep the countdown outside the `output` element. Text that changes constantly would never
+         * be announced to screen readers.
+         */}
         <small>{checksText(flowContext, trail, now)}</small>
       </p>
     </>

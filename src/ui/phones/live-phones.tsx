@@ -1,4 +1,7 @@
-/** The phones outside the opening, whose buttons send requests. */
+/**
+ * The clients' panels ("phones"), with buttons that send requests. They are used everywhere except
+ * in the guided introduction, which has simpler panels.
+ */
 import { useEffect } from 'react';
 import { useApp, useScreen, useShell } from '../kit/context.ts';
 import { shownPhones } from '../kit/screen.ts';

@@ -106,9 +106,9 @@ export function AmountSelect(props: PayerProps) {
       value={amount}
       onChange={(event) => choose(Number(event.target.value))}
     >
-      {amounts.map((each) => (
-        <option key={each} value={each}>
-          {words.outcome.sees({ valueSeen: each })}
+      {amounts.map((option) => (
+        <option key={option} value={option}>
+          {words.outcome.sees({ valueSeen: option })}
         </option>
       ))}
     </select>

@@ -1,3 +1,8 @@
+/**
+ * Hooks and small components that all variants of a phone share. A phone is the panel of a client
+ * that the user controls.
+ */
+
 import type { CSSProperties } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Phone as PhoneState, State } from '../../app/state/state.ts';
@@ -18,7 +23,10 @@ export interface PhoneProps {
   readonly index: number;
 }
 
-/** The displayed result of a client's last operation, marked if it is a stale read or a write that was rolled back. */
+/**
+ * Returns the text and icon for the result of a client's last operation. A stale read or a
+ * rolled-back write is marked as such.
+ */
 export function useTicket({
   lastOperation,
   displayValue,
@@ -31,7 +39,8 @@ export function useTicket({
       ({ version, cause }) => version === lastOperation?.id && cause === 'rollback',
     ),
   );
-  // A write on the losing branch of a log is not undone while a live replica still holds it.
+  // A rolled-back write is only "at risk", and not yet "undone", while a live replica still holds
+  // it.
   const isHeld = useApp(({ summary: { wholeRun } }) => wholeRun.atRisk === wholeRun.lostWrite);
   const { undone, atRisk, wasConfirmed } = words.outcome;
   const headline = isHeld ? atRisk : undone;
@@ -42,7 +51,10 @@ export function useTicket({
     : ticket;
 }
 
-/** What replaces "Paid" once that payment is lost. Null for any other result. */
+/**
+ * Returns the text that replaces "Paid" if the client's last payment has been lost, or null
+ * otherwise.
+ */
 export function useLoss(phone: PhoneState): PhoneResultText | null {
   const { outcome: text } = useMessages();
   const { lastOperation } = phone;
@@ -54,7 +66,10 @@ export function useLoss(phone: PhoneState): PhoneResultText | null {
   return { mark: 'failed', headline: text.lost, detail: text.wasConfirmed, refusedBy: null };
 }
 
-/** The mark of a ticket, which is a tick only if the answer was right and the screen does not contradict it. */
+/**
+ * Renders the icon for a client's last result. The icon is a tick only if the answer was correct
+ * and matches the expected balance that is shown on screen.
+ */
 export function TicketMark({
   phone,
   mark,
@@ -62,14 +77,18 @@ export function TicketMark({
   readonly phone: PhoneState;
   readonly mark: MarkKind;
 }) {
-  // The opening has no meter, so it names no balance that a phone could contradict.
+  // The guided introduction does not show the expected balance, so do not compare the answer with
+  // it there.
   const kind = useApp((state) =>
     judgedMark(phone, mark, inOpening(state) ? undefined : state.summary.expectedBalance),
   );
   return <OutcomeMark kind={kind} />;
 }
 
-/** The phone's last answer with the engine's verdict on it. Null until the phone has sent a request. */
+/**
+ * Returns the client's last answer together with the checker's verdict on it, or null until the
+ * client has sent a request.
+ */
 export function usePhoneAnswer(phone: PhoneState): PhoneAnswer | null {
   const words = useMessages();
   const ticket = useTicket(phone);
@@ -78,7 +97,10 @@ export function usePhoneAnswer(phone: PhoneState): PhoneAnswer | null {
   return ticket && phoneAnswer(words, phone, loss ?? ticket, shouldBe);
 }
 
-/** Drops a phone's opening balance where it would contradict the map: under traffic on its wallet, and in a lesson. */
+/**
+ * Returns the phone's state for display. Its initial balance is hidden where it could contradict
+ * the map: if background clients use the same wallet, or in a lesson.
+ */
 export function useDisplayedPhone(phone: PhoneState): PhoneState {
   const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
   const isLesson = useApp(inLesson);
@@ -87,14 +109,21 @@ export function useDisplayedPhone(phone: PhoneState): PhoneState {
     : phone;
 }
 
-/** True if the phones are cards side by side. Other data than a wallet needs the width of a row. */
+/**
+ * Returns true if the phones are shown as cards side by side, and false if they are shown as rows.
+ * Only wallets fit on a card.
+ */
 export function useCards(): boolean {
   const { system, valueKind = 'rupees' } = useShell();
-  // A lesson asks for a check as often as for a payment.
+  // Lessons use rows, because they ask the user to check the balance as often as to pay.
   const needsRows = useApp((state) => hasFlows(state) || inLesson(state));
   return !system && valueKind === 'rupees' && !needsRows;
 }
 
+/**
+ * Returns what a phone displays: the client's name, place and side colour, the age of its value in
+ * seconds, and its last result.
+ */
 export function usePhone(phone: PhoneState) {
   const words = useMessages();
   const [place, pattern, seconds] = useApp(
@@ -118,7 +147,10 @@ export function usePhone(phone: PhoneState) {
   };
 }
 
-/** A short name can be its own initial, as Ravi's is in Hindi. Beside that name, the badge does not repeat it. */
+/**
+ * Renders a badge with the client's initial. If the initial is the whole name, as for Ravi in
+ * Hindi, the badge is left empty, unless `isAlone` says that the name is not shown next to it.
+ */
 export function ClientBadge(props: { readonly client: string; readonly isAlone?: boolean }) {
   const { client, isAlone } = props;
   const words = useMessages();
@@ -133,7 +165,10 @@ export function ClientBadge(props: { readonly client: string; readonly isAlone?:
   );
 }
 
-/** Shows the age of a client's value. A client whose requests got no answer has none. */
+/**
+ * Shows the age of a client's value. Renders nothing if the client has sent requests but got no
+ * answer.
+ */
 export function ValueAge(props: {
   readonly phone: PhoneState;
   readonly seconds: number;
@@ -157,14 +192,20 @@ export function ValueAge(props: {
   );
 }
 
-/** A refusal this old could be taken for the state of the system now. */
-const OLD_RESULT = 3_000_000;
+/**
+ * The age in µs from which a failed request is labelled with its age. Without the label, an old
+ * failure could be mistaken for the current state of the system.
+ */
+const OLD_RESULT_AGE = 3_000_000;
 
-/** Says when a request went unanswered, once that lies in the past. A lesson gives the time of every request. */
+/**
+ * Shows how long ago the client's last request failed, once the failure is a few seconds old. It is
+ * not shown in lessons, which give the time of every request.
+ */
 export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: PhoneState }) {
   const words = useMessages();
   const age = useApp((state) =>
-    last && isUnanswered(last) && state.playhead - last.finishedAt >= OLD_RESULT && !state.guided
+    last && isUnanswered(last) && state.playhead - last.finishedAt >= OLD_RESULT_AGE && !state.guided
       ? ageText(words, last, state.playhead).replaceAll(' ', '\u00a0')
       : null,
   );

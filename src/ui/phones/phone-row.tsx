@@ -31,7 +31,10 @@ export const stalenessText = ({ phone: text }: Messages, { staleFor }: Phone): s
     ? text.outOfDate({ staleness: staleFor })
     : undefined;
 
-/** The row of a client that makes multi-step payments. A narrow screen shows only the `followed` client. */
+/**
+ * Renders the row of a client that makes multi-step payments. A narrow screen shows only the row
+ * with `isFollowed`, whose payment the user is watching.
+ */
 export function FlowRow({
   phone,
   index,

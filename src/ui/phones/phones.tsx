@@ -12,7 +12,11 @@ import './phones-narrow.css';
 import './phone-row.css';
 import './wallet-phone.css';
 
-/** The opening has simpler phones, so the first load leaves these out. They arrive with the playground's captions. */
+/**
+ * The lazily loaded module with the full client panels ("phones"). The guided introduction uses
+ * simpler panels, so this module is left out of the first load and fetched together with the
+ * playground's captions.
+ */
 export const livePhones = lazyModule(() => import('./live-phones.tsx'));
 
 export function Phones() {

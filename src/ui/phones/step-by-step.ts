@@ -4,7 +4,10 @@ import { hasPanel } from '../../app/state/panels.ts';
 import type { State } from '../../app/state/state.ts';
 import { hasPlainWallets } from '../wording/plain-wallets.ts';
 
-/** True in free play on one run of plain wallets. */
+/**
+ * Returns true if a payment can be played step by step. That requires a single run with plain rupee
+ * wallets, and no script in progress.
+ */
 export const canPayStepByStep = (state: State): boolean =>
   hasPanel('payment') &&
   (state.guided === null || isScriptOver(state)) &&

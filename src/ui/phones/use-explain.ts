@@ -2,7 +2,11 @@ import { inOpening } from '../../app/player/guided.ts';
 import type { Phone } from '../../app/state/state.ts';
 import { useActions, useApp } from '../kit/context.ts';
 
-/** Opens the diagram of the phone's latest answer. The opening has no diagram, and lists only a request that failed. */
+/**
+ * Returns a callback that opens the space-time diagram of the client's last request, or undefined
+ * if there is nothing to explain. The guided introduction has no diagram, so there the callback
+ * exists only for a failed request, and opens the list of operations.
+ */
 export function useExplain({ lastOperation }: Phone): (() => void) | undefined {
   const { openPanel } = useActions();
   const isOpening = useApp(inOpening);

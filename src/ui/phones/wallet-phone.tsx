@@ -1,4 +1,7 @@
-/** A wallet's phone: its owner, its latest answer, Check and Pay. The rest opens from the owner's name. */
+/**
+ * The panel ("phone") of a wallet's client. It shows the owner's name, the latest answer, and the
+ * Check and Pay buttons. Further details and controls are in a menu that opens from the name.
+ */
 import type { Phone } from '../../app/state/state.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../kit/icons/icons.tsx';
@@ -91,7 +94,8 @@ function Answer(props: { readonly phone: Phone; readonly onClick: (() => void) |
   if (!answer) return <span className="wallet-detail wallet-unasked">{words.phone.notAsked}</span>;
   const kind = phone.lastOperation?.op.f === 'read' ? 'checked' : 'paid';
   return (
-    // The phone's menu has the same action as a button.
+    // The click needs no keyboard equivalent here, because the phone's menu has a button with the
+    // same action.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
     <output {...SILENT} data-tone={answer.tone} onClick={props.onClick}>
       {ticket?.mark === 'checked' && <span className="sr-only">{ticket.headline} </span>}

@@ -87,9 +87,9 @@ export function PolicyChart({
       })}
       <p className="policy-key">
         <span data-fill="own">{name(null) || text.noAction}</span>
-        {names.map((one, index) => (
-          <span key={one} data-fill={index % PATTERNS}>
-            {one}
+        {names.map((ruleName, index) => (
+          <span key={ruleName} data-fill={index % PATTERNS}>
+            {ruleName}
           </span>
         ))}
         <span data-fill="unanswered">{text.unanswered}</span>

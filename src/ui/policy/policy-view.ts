@@ -33,7 +33,10 @@ export const activeRuleNames = (state: Shown, name: (rule: Named) => string): st
   ...new Set(activeRules(focusOf(state.scenario).settings.policy).toReversed().map(name)),
 ];
 
-/** Each replica of the displayed service, with the changes that the adaptive policy has made to it. */
+/**
+ * Returns each replica of the displayed service, with the changes that the adaptive policy has made
+ * to it.
+ */
 export function policyReplicas({ scenario, summary }: Shown) {
   const { service, settings } = focusOf(scenario);
   return slotsOf(scenario, service).map((slot, replica) => {
@@ -45,7 +48,7 @@ export function policyReplicas({ scenario, summary }: Shown) {
   });
 }
 
-/** The intervals between `from` and `to` during which a policy rule was active. */
+/** Returns the intervals between `from` and `to` during which a policy rule was active. */
 export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: Micros) =>
   changes.flatMap(({ time, rule }, index) => {
     const end = changes[index + 1]?.time ?? to;

@@ -1,4 +1,7 @@
-/** Puts a lost payment, or a wrong answer during a partition, into words and two columns. */
+/**
+ * Explains a lost payment, or a wrong answer during a partition. Each explanation has a sentence
+ * about the cause, and the data for two columns that compare the diverged balances.
+ */
 import { groupName, placeName } from '../text/names.ts';
 import type { ProofMessages } from './text/en.ts';
 import type { BalanceColumn, TwoBalances } from './two-balances.tsx';

@@ -19,7 +19,10 @@ interface MissedWritePair {
   readonly hostWithWrite: string | null;
 }
 
-/** The write that was missed in a violation, and the operation that missed it. Null if either is unknown. */
+/**
+ * Returns the write that was missed in a violation and the operation that missed it, or null if
+ * either is unknown.
+ */
 export function missedIn(
   evidence: EvidenceContext,
   { cause }: FoundViolation,
@@ -45,7 +48,7 @@ const missParams = (evidence: EvidenceContext, { missedWrite, reader }: MissedWr
   reader: clientName(evidence, reader),
 });
 
-/** True if both operations ran at LOCAL_SERIAL, with coordinators in different regions. */
+/** Returns true if both operations ran at LOCAL_SERIAL, with coordinators in different regions. */
 function isSeparatePaxos(
   { scenario }: EvidenceContext,
   { missedWrite, reader }: MissedWritePair,
@@ -63,7 +66,10 @@ function isSeparatePaxos(
   return [missedWrite, reader].every(isLocalSerial) && regionOf(missedWrite) !== regionOf(reader);
 }
 
-/** True if two updates overlapped in time and started from the same version. No size of quorum prevents that. */
+/**
+ * Returns true if two updates overlapped in time and started from the same version. No quorum size
+ * prevents such a race.
+ */
 function isWriteRace({ missedWrite, reader }: MissedWritePair): boolean {
   const areUpdates = [missedWrite, reader].every(
     ({ op, outcome }) => op.f === 'update' && outcome === 'ok',
@@ -73,6 +79,7 @@ function isWriteRace({ missedWrite, reader }: MissedWritePair): boolean {
   return areUpdates && overlap && missedWrite.seen?.id === reader.seen?.id;
 }
 
+/** Returns a sentence that explains the cause of a violation. */
 export function causeText(
   text: ProofMessages,
   evidence: EvidenceContext,
@@ -102,7 +109,10 @@ export function causeText(
   return isOnItsWay ? words.lag(at) : words.raced(params);
 }
 
-/** True if both sides of a partition acknowledged a write. A one-way block does not count as a partition. */
+/**
+ * Returns true if both sides of a partition acknowledged a write. A one-way block does not count as
+ * a partition.
+ */
 export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolation): boolean {
   const { kind, pair } = violation.cause;
   const missed = missedIn(evidence, violation);
@@ -112,6 +122,10 @@ export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolatio
   );
 }
 
+/**
+ * Describes the moment at which a violation arose: whether the missed write was unsent, in flight
+ * or dropped.
+ */
 export function momentText(
   text: ProofMessages,
   evidence: EvidenceContext,
@@ -154,8 +168,8 @@ function cutText(
 }
 
 /**
- * The cut links to blame for a violation: the one that dropped the write's message, if any, or else those that formed
- * the partition.
+ * Returns the cut links to blame for a violation: the link that dropped the write's message, if
+ * any, or else the links that formed the partition.
  */
 export function causeLinks(
   evidence: EvidenceContext,

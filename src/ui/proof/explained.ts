@@ -1,4 +1,8 @@
-/** Chooses what See why explains: the request that the user chose, or else what the caption announces. */
+/**
+ * Chooses the anomaly that the "See why" panel explains. It is the request that the user selected,
+ * or otherwise the anomaly that the main caption reports, so that the panel and the caption agree.
+ * The result is a lost write, a violation with a proof, or an anomalous request without a proof.
+ */
 import { explainAmong } from '../../engine/internal.ts';
 import type {
   FoundViolation,
@@ -25,14 +29,18 @@ export interface Explained {
   readonly unproved?: JudgedRequest | undefined;
 }
 
-/** The two sides' balances at the wrong answer, if a partition caused it. A lost write has a picture of its own. */
+/**
+ * Returns the balances of the two sides at the time of a wrong answer, if a partition caused it.
+ * Returns null for a lost write, which has its own picture.
+ */
 export function splitIn(
   { lost, violation, unproved }: Explained,
   evidence: Pick<EvidenceContext, 'scenario' | 'operations'>,
   { periods, lostWrites }: Pick<RunSummary, 'periods' | 'lostWrites'>,
 ): Split | null {
   if (lost) return null;
-  // The checker blames the answer that completes its proof, which may itself be right.
+  // Also try the reader, because the checker blames the answer that completes its proof, and that
+  // answer may itself be correct.
   const suspects = unproved ? [unproved.record?.id] : [violation?.blame, violation?.cause.reader];
   for (const answer of suspects.flatMap((id) => evidence.operations.get(id ?? -1) ?? [])) {
     const split = splitOf(evidence, periods, lostWrites, answer);
@@ -41,7 +49,7 @@ export function splitIn(
   return null;
 }
 
-/** Searches from the end, since the request is usually a recent one. */
+/** Finds an operation by id. It searches from the end, since the operation is usually recent. */
 const operationIn = ({ operations }: RunSummary, id: number | undefined) =>
   operations.findLast((operation) => operation.id === id);
 
@@ -52,7 +60,11 @@ function explainedLoss({ violations }: RunSummary, lost: LostWrite): Explained {
   return { lost, violation };
 }
 
-/** The online checker starts afresh after a violation, so it passes over many stale reads. This checks one by itself. */
+/**
+ * Builds a violation for a single stale read, by checking it against the write that it missed. This
+ * is needed because the online checker restarts after each violation, and so skips many stale
+ * reads.
+ */
 function staleReadViolation(
   { scenario, summary }: CaptionedRun,
   read: OperationRecord,
@@ -64,7 +76,8 @@ function staleReadViolation(
   if (!proof || !seen) return undefined;
   const span = [missed.invokedAt, time] as const;
   const apart = separation(scenario, summary.periods, [read, missed], span);
-  // Whatever else kept the write from this replica did so for every read of it.
+  // If no partition explains the read, reuse the cause of another violation in which the same
+  // replica missed the same write.
   const alike = summary.violations.find(
     ({ cause }) => cause.missed === missed.id && cause.replica === replica,
   )?.cause;
@@ -76,7 +89,8 @@ function staleReadViolation(
         at: time,
       } as const)
     : alike;
-  // Without a fault, only replication lag is left.
+  // Without a known cause, replication lag is blamed. Give up if a fault was active, because the
+  // fault could be the real cause.
   if (!cause && summary.faultyStretches.some((stretch) => overlaps(stretch, span)))
     return undefined;
   return {
@@ -106,7 +120,10 @@ function explainedRequest(state: CaptionedRun, request: JudgedRequest): Explaine
   return { unproved: request, violation: related };
 }
 
-/** The user's latest lost payment in the window, else the first that the repair erased. */
+/**
+ * Chooses the lost write to explain among those of the current fault. It prefers the user's latest
+ * lost write, then the first write lost at or after the repair, then the first lost write.
+ */
 function leadingLoss(summary: RunSummary, { window }: Outcomes): LostWrite | undefined {
   const later = new Set(
     summary.operations.flatMap(({ id, invokedAt }) =>
@@ -124,11 +141,15 @@ function leadingLoss(summary: RunSummary, { window }: Outcomes): LostWrite | und
   );
 }
 
+/**
+ * Returns what to explain: the `chosen` request if there is one, or else the anomaly that the
+ * caption reports.
+ */
 export function explainedIn(state: CaptionedRun, chosen?: JudgedRequest): Explained {
   if (chosen) return explainedRequest(state, chosen);
   const { summary, showWholeRun = false } = state;
   const { window, anomalies } = summary.outcomes;
-  // The dashboard points to the run's anomalies when the fault's window has none.
+  // If the current fault caused no anomalies, use those of the whole run, as the dashboard does.
   const isOutside = window.kind === 'fault' && anomalies === 0 && summary.wholeRun.anomalies > 0;
   const outcomes = outcomesIn(summary, showWholeRun || isOutside);
   const { example } = outcomes;
@@ -145,7 +166,8 @@ export function explainedIn(state: CaptionedRun, chosen?: JudgedRequest): Explai
         operationIn(summary, blame)?.op.f === 'read',
     );
   if (stale) return { violation: stale };
-  // Of two payments by the user that clash, the example is the later, but the news is the one that is lost.
+  // If two of the user's payments conflict, `example` is the later payment. Explain the earlier
+  // payment instead if it was lost.
   const rival = example?.record?.byHand && example.op.f !== 'read' && example.missedWrite;
   const lostRival =
     rival && rival.byHand && summary.lostWrites.find((write) => write.version === rival.id);

@@ -106,22 +106,29 @@ export function OperationTable({
 export function askedText(
   words: Messages,
   text: ProofMessages | null,
-  one: Pick<OperationRecord, 'service' | 'op'>,
+  operation: Pick<OperationRecord, 'service' | 'op'>,
 ): string {
-  const own = contentEditOf(one);
+  const own = contentEditOf(operation);
   if (own) return text?.acts[own.editKind].to(own) ?? own.editedContent;
-  const { operations } = wordsOf(words, one);
-  if (one.op.f === 'read') return operations.check;
-  return operations[writeVerb(one)]({ amount: amountAsked(one) });
+  const { operations } = wordsOf(words, operation);
+  if (operation.op.f === 'read') return operations.check;
+  return operations[writeVerb(operation)]({ amount: amountAsked(operation) });
 }
 
-/** The value that an update started from. Empty if it is not known, or the key holds a flow's payments. */
-export function startText(words: Messages, one: OperationRecord): string {
-  const { operations, flowReply } = wordsOf(words, one);
-  const valueSeen = one.op.f === 'update' && !flowReply ? one.seen?.data : null;
+/**
+ * Describes the value that an update started from. Returns '' if the value is not known, or if the
+ * key holds multi-step payments.
+ */
+export function startText(words: Messages, operation: OperationRecord): string {
+  const { operations, flowReply } = wordsOf(words, operation);
+  const valueSeen = operation.op.f === 'update' && !flowReply ? operation.seen?.data : null;
   return valueSeen == null ? '' : operations.saw({ valueSeen });
 }
 
+/**
+ * Explains why an operation failed or has an unknown outcome. Returns null if there is nothing to
+ * explain.
+ */
 export function whyText(
   words: Messages,
   { why: text }: ProofMessages,

@@ -1,17 +1,28 @@
-/** Traces a payment that last write wins discarded, and the balance that replaced it, back to the last balance they share. */
+/**
+ * Reconstructs how last-write-wins lost a payment.
+ *
+ * Every payment records the version that it started from. Following those versions back from the
+ * lost payment and from the winning payment gives two chains, which meet at the last balance that
+ * both knew. The result has that balance, each chain's final balance, and the reason why the chains
+ * diverged. If the history does not show all of this, there is no result, so the explanation never
+ * guesses.
+ */
 import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
 import { writeVerb } from '../wording/phone-text.ts';
 import { separation } from './separation.ts';
 import type { Periods } from './separation.ts';
 
-/** Payments that were each made from the balance that the one before had left. */
+/** A sequence of payments in which each started from the balance that the previous one left. */
 export interface PaymentChain {
-  /** The one to name. */
+  /** The payment that the explanation mentions. */
   readonly payment: OperationRecord;
-  /** What the last of them left. */
+  /** The balance after the chain's last payment. */
   readonly balance: number;
-  /** The side of the partition that `payment` was made on. Null if no partition kept the two chains apart. */
+  /**
+   * The side of the partition on which `payment` was made, or null if no partition separated the
+   * two chains.
+   */
   readonly side: string | null;
 }
 
@@ -22,26 +33,29 @@ export interface Overwrite {
   readonly retained: PaymentChain;
 }
 
-/** An update, and then the updates that it builds on, latest first. */
+/** Returns the update `id`, followed by the updates that it builds on, latest first. */
 export function ancestryOf(
   operations: EvidenceContext['operations'],
   id: number,
 ): Set<OperationRecord> {
   const chain = new Set<OperationRecord>();
-  let one = operations.get(id);
-  // A user's protocol can report versions that lead in a circle.
-  while (one && !chain.has(one)) {
-    chain.add(one);
-    one = one.seen && operations.get(one.seen.id);
+  let update = operations.get(id);
+  // Stop at a repeat, because a user-written protocol can report versions that form a cycle.
+  while (update && !chain.has(update)) {
+    chain.add(update);
+    update = update.seen && operations.get(update.seen.id);
   }
   return chain;
 }
 
-export const isPayment = (one: OperationRecord): boolean => writeVerb(one) === 'pay';
+export const isPayment = (operation: OperationRecord): boolean => writeVerb(operation) === 'pay';
 
-export const isPaid = (one: OperationRecord): boolean => isPayment(one) && one.outcome === 'ok';
+export const isPaid = (operation: OperationRecord): boolean => isPayment(operation) && operation.outcome === 'ok';
 
-/** The last payment that was confirmed before `until` and builds on `first`, or else `first` itself. */
+/**
+ * Returns the last payment that builds on `first` and was confirmed before `until`, or else `first`
+ * itself.
+ */
 function latestAfter(
   operations: EvidenceContext['operations'],
   first: OperationRecord,
@@ -49,15 +63,18 @@ function latestAfter(
 ): OperationRecord {
   const chain = new Set([first.id]);
   let latest = first;
-  for (const one of operations.values()) {
-    if (!one.seen || !chain.has(one.seen.id) || !isPaid(one) || one.finishedAt >= until) continue;
-    chain.add(one.id);
-    if (one.finishedAt > latest.finishedAt) latest = one;
+  for (const operation of operations.values()) {
+    if (!operation.seen || !chain.has(operation.seen.id) || !isPaid(operation) || operation.finishedAt >= until) continue;
+    chain.add(operation.id);
+    if (operation.finishedAt > latest.finishedAt) latest = operation;
   }
   return latest;
 }
 
-/** Null if the write was lost in another way, or if the replies do not show where both balances came from. */
+/**
+ * Traces how last-write-wins lost a payment. Returns null if the write was lost in another way, or
+ * if the replies do not show where both balances came from.
+ */
 export function overwriteOf(
   { scenario, operations }: Pick<EvidenceContext, 'scenario' | 'operations'>,
   periods: Periods,
@@ -66,8 +83,8 @@ export function overwriteOf(
   if (loss.cause !== 'concurrent-lww') return null;
   const ofLost = ancestryOf(operations, loss.version);
   const ofRetained = ancestryOf(operations, loss.replacedBy);
-  const lost = [...ofLost].filter((one) => !ofRetained.has(one));
-  const retained = [...ofRetained].filter((one) => !ofLost.has(one));
+  const lost = [...ofLost].filter((update) => !ofRetained.has(update));
+  const retained = [...ofRetained].filter((update) => !ofLost.has(update));
   const payment = lost[0];
   const winner = retained[0];
   const first = lost.at(-1);
@@ -80,17 +97,19 @@ export function overwriteOf(
 
   const span = [Math.min(first.invokedAt, rivalFirst.invokedAt), loss.at] as const;
   const healed = periods.filter(({ until }) => until !== null && until <= loss.at);
-  const apartFrom = (one: OperationRecord) => separation(scenario, healed, [payment, one], span);
+  const apartFrom = (other: OperationRecord) => separation(scenario, healed, [payment, other], span);
   const isApart = retained.some(apartFrom);
-  // Both sides went on paying, and their boards showed their last balances when the repair came.
-  const repairedAt = (isApart && healed.findLast((one) => one.sides.length > 1)?.until) || 0;
+  // Both sides may have made more payments, so find each side's last balance before the repair,
+  // which is the balance that the map showed.
+  const repairedAt = (isApart && healed.findLast((period) => period.sides.length > 1)?.until) || 0;
   const lastLost = latestAfter(operations, payment, repairedAt);
   const lastRetained = latestAfter(operations, winner, repairedAt);
   const isNewer = lastRetained.finishedAt > lastLost.finishedAt;
   const own = [...ancestryOf(operations, (isNewer ? lastRetained : winner).id)].filter(
-    (one) => one.byHand && !ofLost.has(one),
+    (update) => update.byHand && !ofLost.has(update),
   );
-  // Unless it is the user's, the payment to name is the one that the list of lost writes names.
+  // Mention one of the user's own payments if possible. Otherwise, mention the payment that the
+  // list of lost writes names as the replacement.
   const rival = [...own, ...retained].find(apartFrom) ?? own[0] ?? winner;
   const sides = apartFrom(rival)?.map(({ name }) => name);
   const isAtOnce =

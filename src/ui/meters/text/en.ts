@@ -78,7 +78,7 @@ export const en = {
     behind: 'replicas behind',
     behindAnywhere: 'replicas behind, any data',
   },
-  /** The label under a meter's name: what its figure counts, and when. */
+  /** The label under a meter's name, which says what the figure counts and over which period. */
   counted: (p: { what: string; when: string }) => `${p.what}, ${p.when}`,
   latency: {
     term: 'Latency',
@@ -91,7 +91,11 @@ export const en = {
     noAnswers: 'no recent answer to measure',
     india: 'See real delays across India',
   },
-  /** What the same run gives under the other mode: who is answered and what else differs, in one of the last four sentences. */
+  /**
+   * The text that describes how the same run would go in the other mode. The first entries are
+   * phrases for who would be answered and what else would differ. They are inserted into one of the
+   * last four entries.
+   */
   other: {
     all: 'answer everyone',
     none: 'answer none of these requests',
