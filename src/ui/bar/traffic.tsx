@@ -35,7 +35,9 @@ export function TrafficChoice() {
         ))}
       </svg>
       <span aria-hidden="true">
-        {currentLevel === 'light' ? text.label : `${text.label}: ${currentLevel ? name(currentLevel) : size}`}
+        {currentLevel === 'light'
+          ? text.label
+          : `${text.label}: ${currentLevel ? name(currentLevel) : size}`}
       </span>
       <ToolIcon kind="down" />
       <select

@@ -63,7 +63,8 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
       className="caption"
       data-long={long}
       data-headline={
-        (!opening && (text.secondLine !== null || text.main.length <= MAX_HEADLINE_LENGTH)) || undefined
+        (!opening && (text.secondLine !== null || text.main.length <= MAX_HEADLINE_LENGTH)) ||
+        undefined
       }
       data-prompt={text.secondLine === words.free.cutOne || undefined}
       data-told={opening && override !== null}

@@ -228,7 +228,8 @@ export function useRunName(): RunName {
   const nameOf = useMemo(
     () =>
       recomputedOn(
-        (run: Chosen) => [run, ...all.map(({ store }) => store.getState())].flatMap(nameDependencies),
+        (run: Chosen) =>
+          [run, ...all.map(({ store }) => store.getState())].flatMap(nameDependencies),
         (run) =>
           comparedRunName(
             shell,

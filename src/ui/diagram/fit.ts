@@ -107,7 +107,11 @@ function* arrangementsOf(
       for (const isBrief of [false, true]) {
         // Prefer short labels in a readable font to full labels in a tiny font.
         const smallest = isBrief ? MIN_FONT_PX : Math.max(12, Math.round(0.72 * largest));
-        for (let fontSizePx = largest; fontSizePx >= smallest; fontSizePx -= fontSizePx > 16 ? 2 : 1)
+        for (
+          let fontSizePx = largest;
+          fontSizePx >= smallest;
+          fontSizePx -= fontSizePx > 16 ? 2 : 1
+        )
           for (const runs of ways) yield { direction, fontSizePx, isBrief, runs };
       }
 }
@@ -156,13 +160,14 @@ export function fitted(
     );
     const ends = endRoom?.[direction] ?? endRoomPx / fontSizePx;
     const length = Math.max(1, (isDown ? height : width) - names - ends);
-    const layouts = (labelCache[Number(isBrief)] ??= labelled(isBrief)).map(({ diagram, labels }, at) =>
-      layoutOf(diagram, labels, {
-        direction,
-        pitch: pitches[at]!,
-        length: length * stretch,
-        span,
-      }),
+    const layouts = (labelCache[Number(isBrief)] ??= labelled(isBrief)).map(
+      ({ diagram, labels }, at) =>
+        layoutOf(diagram, labels, {
+          direction,
+          pitch: pitches[at]!,
+          length: length * stretch,
+          span,
+        }),
     );
     const fits =
       Math.min(...roomy) >= MIN_PITCH[direction] &&

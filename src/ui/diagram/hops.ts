@@ -14,7 +14,9 @@ export function hopsOf({ requests, messages }: Diagram): Map<number, Micros> {
   const own = messages.filter(({ request, end }) => request === id && end === 'arrived');
   const lastArrivalAt = (lane: number, time: Micros): DiagramMessage | undefined =>
     own
-      .filter(({ id: messageId, to, endsAt }) => to === lane && endsAt <= time && !hops.has(messageId))
+      .filter(
+        ({ id: messageId, to, endsAt }) => to === lane && endsAt <= time && !hops.has(messageId),
+      )
       .sort((a, b) => b.endsAt - a.endsAt)[0];
   for (let hop = lastArrivalAt(only.lane, finishedAt); hop;) {
     hops.set(hop.id, 0);

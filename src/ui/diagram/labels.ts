@@ -155,7 +155,8 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
   const answer = isValue ? valueText(context, record.service, op.key, seen) : done;
   // Show an anomaly without a tick or a cross if the diagram does not contain its cause.
   if (anomaly && !request.isExplained) return { text: answer, kind: 'note' };
-  const isCoveredByVerdict = isValue && anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
+  const isCoveredByVerdict =
+    isValue && anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
   if (anomaly) {
     const name = request.isAtRisk ? context.words.outcomes.result.atRisk : text.anomalies[anomaly];
     return { text: `✕\u00a0${answer}${isCoveredByVerdict ? '' : `, ${name}`}`, kind: 'wrong' };
@@ -323,7 +324,8 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   const leaders = lanes.flatMap((current, lane): DiagramMark[] => {
     const { role, term = 0 } = current.states[0] ?? {};
     const isContested = marks.some(({ is }) => is === 'leads');
-    const isMarked = role === 'leader' && (isContested || !lastingRole(current)) && !current.standing;
+    const isMarked =
+      role === 'leader' && (isContested || !lastingRole(current)) && !current.standing;
     return isMarked ? [{ is: 'leads', term, isPromoted: false, after: null, lane, at: from }] : [];
   });
   const hasValues = requests.length > 0 || lanes.some(({ kind }) => kind === 'client');
@@ -334,7 +336,8 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
     // diagram that has no requests or clients, since such a diagram is only about an election.
     const isShownAtLaneEnd =
       lanes[lane]!.standing && ['stands', 'leads', 'refuses', 'stepsDown'].includes(is);
-    const chips = (is === 'value' && !hasValues) || isShownAtLaneEnd ? [] : markChips(context, diagram, mark);
+    const chips =
+      (is === 'value' && !hasValues) || isShownAtLaneEnd ? [] : markChips(context, diagram, mark);
     const { chips: earlier = [], isMinor: wasMinor = true } = byMoment.get(`${lane} ${at}`) ?? {};
     if (chips.length === 0) continue;
     const label = { lane, at, chips: [...earlier, ...chips], isMinor: wasMinor && isMinor(mark) };
@@ -342,7 +345,8 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   }
   const ofRequests = requests.flatMap((request, index): Label[] => {
     const { lane, record, stamp } = request;
-    const before = requests.slice(0, index).findLast((earlier) => earlier.stamp !== null)?.stamp ?? null;
+    const before =
+      requests.slice(0, index).findLast((earlier) => earlier.stamp !== null)?.stamp ?? null;
     const names = [
       requestName(context, diagram, request),
       ...(stamp === null ? [] : [context.text.stamp(stampText(stamp, before))]),

@@ -95,7 +95,9 @@ function measureLabel(label: Label, { from }: Diagram, { direction, pitch }: Spa
       ? [0.5, 0.6, 0.7, 0.8].map((share) => share * whole)
       : [];
   const limit =
-    limits.find((candidate) => isDown || sizeOf(label.chips, candidate).height <= TWO_LINES_HEIGHT) ?? Infinity;
+    limits.find(
+      (candidate) => isDown || sizeOf(label.chips, candidate).height <= TWO_LINES_HEIGHT,
+    ) ?? Infinity;
   const { width, height } = sizeOf(label.chips, limit);
   // A wrapped label is as wide as its limit, even if its lines are shorter.
   const wrapsAt = limit === Infinity ? null : Math.max(width, limit);
@@ -182,7 +184,12 @@ function toScaleAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: 
  * Positions the labels on the axis. On an axis that is drawn to scale, labels can overlap. A minor
  * label is then dropped, and any other label is shifted.
  */
-function placeLabels(labels: readonly SizedLabel[], axis: Axis, { direction }: Space, from: Micros) {
+function placeLabels(
+  labels: readonly SizedLabel[],
+  axis: Axis,
+  { direction }: Space,
+  from: Micros,
+) {
   const lanes: PlacedLabel[][] = [];
   for (const { lead, ...label } of labels) {
     const own = (lanes[label.lane] ??= []);
@@ -230,7 +237,9 @@ function stopOf({ faults }: Diagram, { from, to, end, endsAt }: DiagramMessage):
 export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space): Layout {
   const { direction, pitch, span } = space;
   const sizes = all.map((label) => measureLabel(label, diagram, space));
-  const axis = span ? toScaleAxisOf(diagram, sizes, space) : evenAxisOf(diagram, sizes, space.length);
+  const axis = span
+    ? toScaleAxisOf(diagram, sizes, space)
+    : evenAxisOf(diagram, sizes, space.length);
   const labels = placeLabels(sizes, axis, space, diagram.from);
   const acrossOf = (lane: number): number => (lane + 0.5) * pitch;
   const now = span ? axis.positionOf(diagram.until) : axis.length;

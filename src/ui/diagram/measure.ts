@@ -18,7 +18,11 @@ export const CHIP_HEIGHT = 1.35;
 
 const widthCache = new Map<string, number>();
 const widthOfLetter = (letter: string): number => {
-  if (!widthCache.has(letter)) widthCache.set(letter, WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? DEFAULT_LETTER_WIDTH);
+  if (!widthCache.has(letter))
+    widthCache.set(
+      letter,
+      WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? DEFAULT_LETTER_WIDTH,
+    );
   return widthCache.get(letter)!;
 };
 

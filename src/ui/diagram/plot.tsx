@@ -236,16 +236,14 @@ export function Plot(props: Props) {
   const cuts = diagram.faults.filter(
     ({ kind, until }) => kind === 'partition' && until === null && isEndFree,
   );
+  // Render the controls (`children`) before the drawing. Removing a focused button forces a layout,
+  // which is cheap only if React has not yet changed the drawing.
   return (
     <div
       className="diagram-plot"
       data-direction={direction}
       data-dimmed={selected ? '' : undefined}
     >
-      {/*
-       * Render the controls before the drawing. Removing a focused button forces a layout, which is
-       * cheap only if React has not yet changed the drawing.
-       */}
       {props.children}
       <svg
         viewBox={`0 0 ${geometry.width} ${geometry.height}`}

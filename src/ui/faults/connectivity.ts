@@ -42,7 +42,10 @@ export function hostIsolation(
   const blockedOutgoing = faults.blocked.filter(([from]) => from === host).length;
   const blockedIncoming = faults.blocked.filter(([, to]) => to === host).length;
   if (total === 0 || blockedOutgoing + blockedIncoming === 0) return { kind: 'none' };
-  if (blockedOutgoing === total) return { kind: blockedIncoming === total ? 'isolated' : 'cannotSend' };
+  if (blockedOutgoing === total)
+    return { kind: blockedIncoming === total ? 'isolated' : 'cannotSend' };
   if (blockedIncoming === total) return { kind: 'cannotReceive' };
-  return blockedOutgoing === 0 ? { kind: 'none' } : { kind: 'partly-blocked', count: blockedOutgoing, total };
+  return blockedOutgoing === 0
+    ? { kind: 'none' }
+    : { kind: 'partly-blocked', count: blockedOutgoing, total };
 }

@@ -98,7 +98,10 @@ export function linkActions(
       ? action(text.actions.lose({ lossRate: LOSS }), setIntervention('loss', fibre, LOSS))
       : action(text.actions.loseNothing, setIntervention('loss', fibre, usual)),
     extra === 0
-      ? action(text.actions.slow({ extraLatency: EXTRA_LATENCY }), setIntervention('extra', fibre, EXTRA_LATENCY))
+      ? action(
+          text.actions.slow({ extraLatency: EXTRA_LATENCY }),
+          setIntervention('extra', fibre, EXTRA_LATENCY),
+        )
       : action(text.actions.quick, setIntervention('extra', fibre, 0)),
     action(text.actions.storm({ duration: STORM_DURATION }), {
       kind: 'storm',

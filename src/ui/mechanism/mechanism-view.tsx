@@ -103,7 +103,10 @@ const WRITE_WIDTH = 2.6;
 function ByWrite(props: MeasuredProps) {
   const ref = useRef<HTMLDivElement>(null);
   const { width, fontSizePx } = useMeasured(ref, widthAndFontSize, { width: 760, fontSizePx: 16 });
-  const columns = Math.min(24, Math.max(6, Math.floor((width / fontSizePx - NAMES_WIDTH) / WRITE_WIDTH)));
+  const columns = Math.min(
+    24,
+    Math.max(6, Math.floor((width / fontSizePx - NAMES_WIDTH) / WRITE_WIDTH)),
+  );
   return (
     <div className="mechanism-measured" ref={ref}>
       <Measured {...props} columns={columns} />

@@ -31,7 +31,7 @@ function Reads({ labels, snapshot: { rows } }: Props) {
   const { text, words } = labels;
   return rows.map(({ host, asked, reads: { median, counts } }, own) => {
     const reached = rows.flatMap((row, at) => (at !== own && asked.includes(row.host) ? [at] : []));
-    const others = asked.filter((other) => other !== host).map((one) => nameOf(labels, one));
+    const others = asked.filter((other) => other !== host).map((other) => nameOf(labels, other));
     const problems = resultCounts(words, counts, [...UNANSWERED, 'stale']).join(', ');
     return (
       <div key={host} className="spread-read" data-end={2 * own >= rows.length || undefined}>

@@ -13,7 +13,9 @@ export function FocusSelector() {
   const { label, keyNames, modeHeading, keyNouns } = FOCUS_LABELS[language];
   const all = focusOptions(scenario);
   const { service, valueKind } = focusOf(scenario);
-  const shown = all.findIndex((option) => option.service === service && option.valueKind === valueKind);
+  const shown = all.findIndex(
+    (option) => option.service === service && option.valueKind === valueKind,
+  );
   const ofService = all
     .filter((option) => option.service === service)
     .map(({ key }) => keyNouns[key] ?? key);

@@ -195,7 +195,9 @@ export function ModeToggle({ modes = MODES }: { readonly modes?: readonly Mode[]
               onChange={() => choose(option)}
             />
             <b>{option === changed ? words.mode.changed : words.rules[option].technicalName}</b>{' '}
-            <small>{option === changed ? words.mode.mayBeWrong : words.rules[option].plainName}</small>
+            <small>
+              {option === changed ? words.mode.mayBeWrong : words.rules[option].plainName}
+            </small>
           </label>
         ))}
       </div>

@@ -32,7 +32,11 @@ export interface ModeSettingsEditor {
 export function useTuner(): ModeSettingsEditor | null {
   const actions = useActions();
   const [run, savedTunableSettings, shown] = useApp(
-    useShallow(({ run: now, savedTunableSettings: saved, scenario }) => [now, saved, scenario.shown]),
+    useShallow(({ run: now, savedTunableSettings: saved, scenario }) => [
+      now,
+      saved,
+      scenario.shown,
+    ]),
   );
   return useMemo(() => {
     const tunable = tunableOf(run, savedTunableSettings, shown);

@@ -205,7 +205,10 @@ const OLD_RESULT_AGE = 3_000_000;
 export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: PhoneState }) {
   const words = useMessages();
   const age = useApp((state) =>
-    last && isUnanswered(last) && state.playhead - last.finishedAt >= OLD_RESULT_AGE && !state.guided
+    last &&
+    isUnanswered(last) &&
+    state.playhead - last.finishedAt >= OLD_RESULT_AGE &&
+    !state.guided
       ? ageText(words, last, state.playhead).replaceAll(' ', '\u00a0')
       : null,
   );

@@ -50,7 +50,8 @@ export function ancestryOf(
 
 export const isPayment = (operation: OperationRecord): boolean => writeVerb(operation) === 'pay';
 
-export const isPaid = (operation: OperationRecord): boolean => isPayment(operation) && operation.outcome === 'ok';
+export const isPaid = (operation: OperationRecord): boolean =>
+  isPayment(operation) && operation.outcome === 'ok';
 
 /**
  * Returns the last payment that builds on `first` and was confirmed before `until`, or else `first`
@@ -64,7 +65,13 @@ function latestAfter(
   const chain = new Set([first.id]);
   let latest = first;
   for (const operation of operations.values()) {
-    if (!operation.seen || !chain.has(operation.seen.id) || !isPaid(operation) || operation.finishedAt >= until) continue;
+    if (
+      !operation.seen ||
+      !chain.has(operation.seen.id) ||
+      !isPaid(operation) ||
+      operation.finishedAt >= until
+    )
+      continue;
     chain.add(operation.id);
     if (operation.finishedAt > latest.finishedAt) latest = operation;
   }
@@ -97,7 +104,8 @@ export function overwriteOf(
 
   const span = [Math.min(first.invokedAt, rivalFirst.invokedAt), loss.at] as const;
   const healed = periods.filter(({ until }) => until !== null && until <= loss.at);
-  const apartFrom = (other: OperationRecord) => separation(scenario, healed, [payment, other], span);
+  const apartFrom = (other: OperationRecord) =>
+    separation(scenario, healed, [payment, other], span);
   const isApart = retained.some(apartFrom);
   // Both sides may have made more payments, so find each side's last balance before the repair,
   // which is the balance that the map showed.

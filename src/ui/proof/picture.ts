@@ -53,6 +53,10 @@ export function proofRoles(
   };
 }
 
+/**
+ * Returns the note that is drawn next to an operation with the given role, or '' if the role has
+ * none.
+ */
 export const noteOf = ({ parts }: ProofMessages, part: PictureBar['role']): string =>
   part === 'misled' || part === 'origin' ? parts[part] : '';
 
@@ -61,7 +65,10 @@ interface DrawnOperation {
   readonly bar: Omit<PictureBar, 'row'>;
 }
 
-/** Builds the diagram, one row per client. Each arrow's `from` and `to` are indices into `drawn`. */
+/**
+ * Builds the diagram, with one row per client. Each arrow's `fromBar` and `toBar` are indices into
+ * `drawn`.
+ */
 export function buildProofDiagram(
   drawn: readonly DrawnOperation[],
   arrows: readonly ProofArrow[],

@@ -14,14 +14,14 @@ export function ProofPicture({
   readonly label: string;
 }) {
   const place = useRef<HTMLDivElement>(null);
-  const { width, fontSizePx } = useMeasured(place, widthAndFontSize, PHONE);
+  const { width, fontSizePx } = useMeasured(place, widthAndFontSize, DEFAULT_SIZE);
   const layout = layOutProof(diagram, width, fontSizePx);
   return (
     <figure className="proof-figure" aria-label={label}>
       <div ref={place} className="proof-place" style={{ height: layout.height }}>
         <svg width={width} height={layout.height} aria-hidden="true">
           <Strips layout={layout} diagram={diagram} fontSizePx={fontSizePx} />
-          <Since layout={layout} diagram={diagram} fontSizePx={fontSizePx} />
+          <ViolationLine layout={layout} diagram={diagram} fontSizePx={fontSizePx} />
           {layout.bars.map((bar, i) => (
             <Bar key={`b${i}`} bar={bar} model={diagram.bars[i]!} fontSizePx={fontSizePx} />
           ))}
@@ -35,7 +35,7 @@ export function ProofPicture({
   );
 }
 
-/** Screen reader version of the diagram: the operations in order of invocation. */
+/** Renders the diagram for screen readers, as a list of the operations in order of invocation. */
 function ScreenReaderList({ diagram }: { readonly diagram: ProofDiagramModel }) {
   const { rows, bars, marker, band } = diagram;
   const order = bars.toSorted((a, b) => a.start - b.start);
@@ -55,7 +55,7 @@ interface FigureSize {
   readonly fontSizePx: number;
 }
 
-const PHONE: FigureSize = { width: 328, fontSizePx: 13 };
+const DEFAULT_SIZE: FigureSize = { width: 328, fontSizePx: 13 };
 
 interface Part {
   readonly layout: ProofLayout;
@@ -92,8 +92,8 @@ function Strips({ layout, diagram, fontSizePx }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/** A vertical line that marks the moment from which the history is no longer linearizable. */
-function Since({ layout, diagram }: Part) {
+/** Draws a vertical line at the moment from which the history is no longer linearizable. */
+function ViolationLine({ layout, diagram }: Part) {
   const { marker, top, height } = layout;
   if (!marker) return null;
   return (
@@ -205,6 +205,7 @@ function HalfShape({
   );
 }
 
+/** Draws a sample of one of the proof's two numbered arrows, so that the text can refer to it. */
 export function HalfMark({ relation }: { readonly relation: PlacedArrow['relation'] }) {
   return (
     <svg className="proof-mark" viewBox="0 0 40 20" aria-hidden="true">

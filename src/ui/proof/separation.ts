@@ -11,7 +11,10 @@ export const overlaps = (
   [from, to]: Span,
 ): boolean => since <= to && (until ?? to) >= from;
 
-/** The sides that two requests were sent to, in the latest partition of `span` that kept them apart. */
+/**
+ * Finds the latest partition within `span` that separated two requests, and returns the side to
+ * which each was sent. Returns null if no partition separated them.
+ */
 export function separation(
   scenario: Scenario,
   periods: Periods,
@@ -19,15 +22,18 @@ export function separation(
   span: Span,
 ): readonly [Side, Side] | null {
   for (const { sides } of periods.filter((period) => overlaps(period, span)).toReversed()) {
-    const [one, other] = requests.map((request) =>
+    const [first, second] = requests.map((request) =>
       sides.find(({ hosts }) => hosts.includes(askedHost(scenario, request))),
     );
-    if (one && other && one !== other) return [one, other];
+    if (first && second && first !== second) return [first, second];
   }
   return null;
 }
 
-/** The indices of the links that join two sides, all of which their partition has cut. */
+/**
+ * Returns the indices of the links between two sides of a partition. The partition has cut all of
+ * them.
+ */
 export function linksBetween({ fibres, hosts }: Scenario, sides: readonly [Side, Side]): number[] {
   const sideAt = (site: string): number =>
     sides.findIndex((side) =>

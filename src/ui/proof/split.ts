@@ -1,4 +1,11 @@
-/** Traces an answer given during a partition, and the other side's balance, back to the last balance that they share. */
+/**
+ * Reconstructs why an answer during a partition was wrong.
+ *
+ * Every payment records the version that it started from. Following those versions back from the
+ * answer, and from the other side's latest payment, leads to the last balance that both sides
+ * shared. The result has that balance, each side's balance, and the balance that a single wallet
+ * would have had. There is no result unless the payments add up exactly to both balances.
+ */
 import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import { askedHost } from '../wording/client-location.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
@@ -8,24 +15,30 @@ import type { PaymentChain } from './overwrite.ts';
 import { overlaps } from './separation.ts';
 import type { Periods } from './separation.ts';
 
-/** A side may have made no payment. */
+/** One side's payments. `payment` is undefined if the side made none. */
 type Chain = Omit<PaymentChain, 'payment'> & { readonly payment: OperationRecord | undefined };
 
-/** The balances at the moment of `answer`. */
+/** The diverged balances of two sides of a partition, at the time of `answer`. */
 export interface Split {
   readonly answer: OperationRecord;
   readonly startBalance: number;
-  /** Of the side that gave the answer. */
+  /** The payments and the balance of the side that gave the answer. */
   readonly own: Chain;
   readonly other: Chain;
-  /** The start, less every payment that it lacks. That includes those lost earlier, and a third side's. */
+  /**
+   * The balance that a single, unreplicated wallet would have: `startBalance` minus every confirmed
+   * payment that it does not include. That covers payments lost earlier, and those of a third side.
+   */
   readonly oneWallet: number;
 }
 
 const totalOf = (payments: readonly OperationRecord[]): number =>
-  payments.reduce((sum, one) => sum + amountAsked(one), 0);
+  payments.reduce((sum, payment) => sum + amountAsked(payment), 0);
 
-/** Null unless the answer lacks a payment of another side, and the replies show where both balances came from. */
+/**
+ * Traces the diverged balances behind `answer`. Returns null unless the answer is missing a payment
+ * from another side, and the replies show where both balances came from.
+ */
 export function splitOf(
   { scenario, operations }: Pick<EvidenceContext, 'scenario' | 'operations'>,
   periods: Periods,
@@ -40,36 +53,46 @@ export function splitOf(
     periods.findLast(
       (period) => period.sides.length > 1 && overlaps(period, [invokedAt, finishedAt]),
     ) ?? {};
-  const sideOf = (one: OperationRecord) =>
-    sides.find(({ hosts }) => hosts.includes(askedHost(scenario, one)));
-  // A read need not see a payment that was confirmed while it was under way.
+  const sideOf = (operation: OperationRecord) =>
+    sides.find(({ hosts }) => hosts.includes(askedHost(scenario, operation)));
+  // A read may miss a payment that was confirmed while the read was in progress, so count only
+  // payments confirmed before it began.
   const moment = isRead ? invokedAt : finishedAt;
   const confirmed = [...operations.values()]
-    .filter((one) => one.service === service && one.op.key === op.key && one.op.f !== 'read')
-    .filter((one) => one.outcome === 'ok' && one.finishedAt <= moment)
+    .filter(
+      (operation) =>
+        operation.service === service && operation.op.key === op.key && operation.op.f !== 'read',
+    )
+    .filter((write) => write.outcome === 'ok' && write.finishedAt <= moment)
     .toSorted((a, b) => a.finishedIndex - b.finishedIndex);
   const gone = new Set(lostWrites.flatMap(({ version, at }) => (at <= moment ? version : [])));
   const side = sideOf(answer);
-  const latest = confirmed.findLast((one) => (sideOf(one) ?? side) !== side && !gone.has(one.id));
+  const latest = confirmed.findLast(
+    (write) => (sideOf(write) ?? side) !== side && !gone.has(write.id),
+  );
   if (!side || !latest) return null;
 
   const ofOwn = ancestryOf(operations, isRead ? seen.id : id);
   const ofOther = ancestryOf(operations, latest.id);
-  const own = [...ofOwn].filter((one) => !ofOther.has(one));
-  const other = [...ofOther].filter((one) => !ofOwn.has(one));
+  const own = [...ofOwn].filter((update) => !ofOther.has(update));
+  const other = [...ofOther].filter((update) => !ofOwn.has(update));
   const start = other.at(-1)?.seen;
   if (start?.data == null || start.id !== (own.at(-1)?.seen ?? seen).id) return null;
   const since = operations.get(start.id)?.finishedIndex ?? -1;
   const elsewhere = confirmed.filter(
-    (one) =>
-      (one.finishedIndex > since || gone.has(one.id)) && !ofOwn.has(one) && !ofOther.has(one),
+    (write) =>
+      (write.finishedIndex > since || gone.has(write.id)) &&
+      !ofOwn.has(write) &&
+      !ofOther.has(write),
   );
   const payments = [...own, ...other, ...elsewhere];
-  // A faulty protocol can get the subtraction itself wrong, which is another story.
+  // Check that the payments add up to both balances. A buggy protocol can get the subtraction
+  // itself wrong, and then the partition is not the explanation.
   const addsUp =
     start.data - totalOf(own) === balance && start.data - totalOf(other) === latest.data;
   if (!addsUp || !payments.every(isPaid)) return null;
-  const named = (chain: readonly OperationRecord[]) => chain.find((one) => one.byHand) ?? chain[0];
+  const named = (chain: readonly OperationRecord[]) =>
+    chain.find((payment) => payment.byHand) ?? chain[0];
   return {
     answer,
     startBalance: start.data,

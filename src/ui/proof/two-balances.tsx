@@ -1,13 +1,19 @@
-/** Draws how one balance became two, and what came of them. It takes plain data, and reads nothing from the run. */
+/**
+ * Draws how one balance diverged into two, and the final result. The component takes plain data,
+ * and reads nothing from the run.
+ */
 import { rupees } from '../text/format.ts';
 import type { ProofMessages } from './text/en.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';
 import './two-balances.css';
 
 export interface BalanceColumn {
-  /** The name of a side, or of a place. */
+  /** The name of a side of the partition, or of a place. */
   readonly place: string;
-  /** The one payment that is named. The others are what is missing from the sum. */
+  /**
+   * The payment that is shown by name. Any other payments are shown as one amount, which is derived
+   * from the balances.
+   */
   readonly payment: { readonly clientName: string; readonly amount: number } | null;
   readonly balance: number;
   /** The client that read this balance. */
@@ -18,7 +24,10 @@ export interface TwoBalances {
   readonly startBalance: number;
   readonly isCut: boolean;
   readonly columns: readonly [BalanceColumn, BalanceColumn];
-  /** What one wallet would hold, while both balances exist. Null once the second has replaced the first. */
+  /**
+   * The balance that a single, unreplicated wallet would have. It is null once the second column's
+   * balance has overwritten the first.
+   */
   readonly oneWallet: number | null;
 }
 
@@ -55,7 +64,7 @@ function OneWallet({ text, startBalance, columns, left }: Props & { readonly lef
   return (
     <>
       {left < 0 ? text.oneDeclines : text.oneHolds({ balance: left })}
-      <span>{`${[startBalance, ...amounts].map((one) => rupees(one)).join(' − ')} = ${rupees(left)}`}</span>
+      <span>{`${[startBalance, ...amounts].map((amount) => rupees(amount)).join(' − ')} = ${rupees(left)}`}</span>
       {elsewhere > 0 && <small>{text.elsewhere({ amount: elsewhere })}</small>}
     </>
   );

@@ -20,6 +20,10 @@ export const loadMoment: Load<Kit> = async (language) => {
   return { text, ...parts };
 };
 
+/**
+ * Returns the moment of the violation that the user has rewound to, with the lazily loaded text and
+ * components that highlight it. Returns null if there is no such moment, or while loading.
+ */
 export function useMoment(): (ShownMoment & Kit) | null {
   const violationMoment = useApp((state) => state.violationMoment);
   const kit = useLazy(violationMoment && loadMoment);

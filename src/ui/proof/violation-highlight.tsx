@@ -25,6 +25,10 @@ function useEvidence({ moment }: ShownMoment): EvidenceContext {
   );
 }
 
+/**
+ * Renders the toast that describes the moment of a violation, with a button that returns to the
+ * time before the rewind.
+ */
 export function MomentPlate(shown: ShownMoment) {
   const { text, moment } = shown;
   const evidence = useEvidence(shown);
@@ -50,7 +54,10 @@ export function MomentPlate(shown: ShownMoment) {
   );
 }
 
-/** Map layers that highlight a violation's links and replicas while the playhead is at `shown.moment`. */
+/**
+ * Returns map layers that highlight a violation's links and replicas while the playhead is at
+ * `shown.moment`.
+ */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   cableOverlay: (layout) => <HighlightedCables shown={shown} layout={layout} />,
   signOverlay: (layout) => <HighlightedReplicas shown={shown} layout={layout} frame={frame} />,
@@ -116,8 +123,8 @@ interface Seen {
 }
 
 /**
- * The map position of the message whose loss or delay caused the violation. Null if there is no such message or its
- * frame has not loaded.
+ * Returns the map position of the message whose loss or delay caused the violation. Returns null if
+ * there is no such message, or if its frame has not loaded.
  */
 function messageAt(
   { scenario }: EvidenceContext,

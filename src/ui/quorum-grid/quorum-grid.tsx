@@ -1,4 +1,7 @@
-/** A table of every R and W. A dotted line runs where the quorums begin to overlap. */
+/**
+ * A table with a cell for every combination of R and W. A dotted line borders the combinations in
+ * which the read and write quorums overlap.
+ */
 import type { ComponentProps, ReactNode } from 'react';
 import { quorumOverlap } from '../../engine/internal.ts';
 import type { Grade } from '../wording/figures.ts';
@@ -10,13 +13,13 @@ export interface QuorumSizes {
 }
 
 interface QuorumGridProps extends Omit<ComponentProps<'table'>, 'className' | 'children'> {
-  /** The values of R, and of W, ascending. */
+  /** The values to show for both R and W, in ascending order. */
   readonly sizes: readonly number[];
   readonly replicaCount: number;
   readonly renderCell: (sizes: QuorumSizes) => {
     readonly grade: Grade;
     readonly isCurrent: boolean;
-    /** One element, which fills the cell. */
+    /** The cell's content. It must be a single element, which is stretched to fill the cell. */
     readonly content: ReactNode;
   };
 }

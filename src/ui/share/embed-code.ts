@@ -7,7 +7,10 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => ENTITIES[letter]!);
 
-/** HTML for a full-width iframe, tall enough for the stacked layout that the app uses below 900 px. */
+/**
+ * Returns the HTML for a full-width iframe with the whole app. It is tall enough for the stacked
+ * layout that the app uses below 900 px.
+ */
 export function embedCode(url: string, title: string): string {
   return (
     `<iframe src="${escaped(url)}" title="${escaped(title)}" loading="lazy"` +
@@ -16,7 +19,11 @@ export function embedCode(url: string, title: string): string {
   );
 }
 
-/** HTML for a figure. Its page needs no script, because the figure fits itself to the frame. A run with traffic also has meters and a time line. */
+/**
+ * Returns the HTML for an iframe with a figure, which is a small view of one run. The host page
+ * needs no script, because the figure fits itself to the iframe. A run with traffic gets a taller
+ * iframe, for its meters and time line.
+ */
 export const figureCode = (url: string, title: string, hasTraffic = false): string =>
   `<iframe src="${escaped(url)}" title="${escaped(title)}" loading="lazy"` +
   ` style="width: 100%; height: ${hasTraffic ? 560 : 420}px; border: 0"></iframe>`;

@@ -12,7 +12,7 @@ export interface PageAddress {
 /** Matches loopback host names, as `URL` normalises them. Other devices cannot open such URLs. */
 const LOOPBACK = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|\[::ffff:7f..:.+\])$/;
 /** Timeout for asking the local server for its LAN address. */
-const ANSWER_MS = 3000;
+const LAN_LOOKUP_TIMEOUT_MS = 3000;
 
 const shownUrl = (): string => location.href.replace(/[?#].*$/s, '');
 
@@ -23,7 +23,7 @@ async function networkUrl(page: string): Promise<string | null> {
   // The development server does not serve `network.json`.
   if (!import.meta.env.PROD) return null;
   try {
-    const signal = AbortSignal.timeout(ANSWER_MS);
+    const signal = AbortSignal.timeout(LAN_LOOKUP_TIMEOUT_MS);
     const response = await fetch(new URL('network.json', page), { signal });
     const [first] = (await response.json()) as unknown[];
     return typeof first === 'string' && /^https?:/.test(first) ? new URL(first).href : null;
@@ -40,7 +40,8 @@ export async function findPageAddress(url = baseUrl()): Promise<PageAddress> {
   // Treat any non-HTTP scheme as a file: Android opens downloads at a `content:` address.
   if (!protocol.startsWith('http')) return { url, reachableFrom: 'file' };
   if (!LOOPBACK.test(hostname)) return { url, reachableFrom: null };
-  // A public address on this computer may be another server's, which the page must not request.
+  // Skip the LAN lookup if a public URL is configured. That URL may belong to another server on
+  // this computer, which the page must not contact.
   const network = publicUrl() ? null : await networkUrl(url);
   return network === null
     ? { url, reachableFrom: 'loopback' }
@@ -50,7 +51,10 @@ export async function findPageAddress(url = baseUrl()): Promise<PageAddress> {
 export const isLocalOnly = ({ reachableFrom }: PageAddress): boolean =>
   reachableFrom === 'loopback' || reachableFrom === 'file';
 
-/** The page's address for share links. While the LAN address is being looked up, returns the public address or the address bar's. */
+/**
+ * Returns the page's address for share links. While the LAN address is being looked up, it returns
+ * the public URL, or else the URL in the address bar.
+ */
 export function usePageAddress(): PageAddress {
   const [address, setAddress] = useState<PageAddress>(() => ({
     url: baseUrl(),

@@ -16,11 +16,11 @@ export function ShareEmbed(props: {
   readonly text: ShareMessages;
   readonly title: string;
   readonly fragment: string;
-  /** For a figure, if it differs. */
+  /** The URL fragment for embedding only a figure, if it differs from `fragment`. */
   readonly figureFragment?: string;
   readonly lesson: Lesson | null;
   readonly isComparing?: boolean;
-  /** False if only the whole app can show the link. */
+  /** False if the link cannot be embedded as a small figure, but only as the whole app. */
   readonly hasFigure?: boolean;
 }) {
   const { text, fragment, figureFragment = fragment, lesson, hasFigure = true } = props;
@@ -54,9 +54,9 @@ export function ShareEmbed(props: {
       </summary>
       <fieldset className="share-choices" hidden={!hasFigure}>
         <legend>{embed.as}</legend>
-        {FORMS.map((each) => (
-          <Radio key={each} name={name} checked={each === form} onChange={() => choose(each)}>
-            {embed[each]}
+        {FORMS.map((option) => (
+          <Radio key={option} name={name} checked={option === form} onChange={() => choose(option)}>
+            {embed[option]}
           </Radio>
         ))}
       </fieldset>

@@ -21,7 +21,7 @@ interface SharedLink {
 export function ShareLink(props: SharedLink & { readonly query?: string }) {
   const { text, title } = props;
   const words = useMessages();
-  const [coded, setCoded] = useState(false);
+  const [showsQrCode, setShowsQrCode] = useState(false);
   const address = usePageAddress();
   const url = `${new URL(props.query ?? '', address.url).href}${props.fragment && `#${props.fragment}`}`;
   return (
@@ -32,16 +32,18 @@ export function ShareLink(props: SharedLink & { readonly query?: string }) {
         copyLabel={text.copy}
         text={url}
         webShare={{ name: text.send, title: title || words.app.title, failed: text.sendFailed }}
-        extraButtons={<QuietButton onClick={() => setCoded(true)}>{text.qr.show}</QuietButton>}
+        extraButtons={
+          <QuietButton onClick={() => setShowsQrCode(true)}>{text.qr.show}</QuietButton>
+        }
       />
       <ReachNote address={address} />
-      {coded && (
+      {showsQrCode && (
         <Code
           text={text}
           address={address}
           url={url}
           title={title}
-          onClose={() => setCoded(false)}
+          onClose={() => setShowsQrCode(false)}
         />
       )}
     </>

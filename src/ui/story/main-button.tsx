@@ -3,21 +3,30 @@ import { useApp, useScreen } from '../kit/context.ts';
 import { isFocusLost } from '../kit/focus.ts';
 import { useStageKey } from './use-stage-key.ts';
 
-/** What the stage's main button does now. */
+/** The current label and action of the main button, which advances a lesson or demo. */
 export interface MainAction {
   readonly label: string;
   readonly onPress: () => void;
-  /** True if the press skips something that the user was asked to watch or to do. */
+  /** True if pressing the button skips something that the user was asked to watch or to do. */
   readonly isSkip?: boolean | undefined;
-  /** True while a press is ignored, because a result is too new to have been read, or is still being measured. */
+  /**
+   * True while presses are ignored, because a result has only just appeared or is still being
+   * measured.
+   */
   readonly isResting?: boolean | undefined;
 }
 
-/** These elements handle Enter themselves. A chosen option does not, so that a second Enter confirms it. */
+/**
+ * A selector for the elements that handle the Enter key themselves. It excludes a selected answer
+ * option, so that pressing Enter again confirms the answer.
+ */
 const HANDLES_ENTER = `button:not(.story-options > [aria-pressed=true]), a, input, select, textarea, summary,
   [role=button], [tabindex="0"], [data-keeps-enter]`;
 
-/** The one button that leads on. It stays mounted from step to step, so that it keeps the focus. Enter presses it. */
+/**
+ * Renders the button that advances a lesson or demo. It stays mounted from step to step, so that it
+ * keeps the focus. The Enter key presses it.
+ */
 export function MainButton({ label, onPress, isSkip = false, isResting = false }: MainAction) {
   const button = useRef<HTMLButtonElement>(null);
   // Presenter view has a button of its own.
@@ -27,7 +36,8 @@ export function MainButton({ label, onPress, isSkip = false, isResting = false }
   const press = (): void => {
     if (!isResting) onPress();
   };
-  // The control that had the focus may be gone, because the script moved on or a panel closed.
+  // Take the focus if it was lost. The focused control may have disappeared because the script
+  // advanced or a panel closed.
   useEffect(() => {
     if (isFocusLost() && !isEmbedded) button.current?.focus({ preventScroll: true });
   });
@@ -43,7 +53,8 @@ export function MainButton({ label, onPress, isSkip = false, isResting = false }
       className={`button story-next ${isSkip ? 'quiet' : ''}`}
       data-slide="omit"
       aria-disabled={isResting}
-      // The first click of a double click may turn this button into Skip. The second must not press that.
+      // Ignore the second click of a double click on Skip, because the first click may have just
+      // turned this button into Skip.
       onClick={({ detail }) => (detail < 2 || !isSkip) && press()}
     >
       {label}

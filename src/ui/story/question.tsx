@@ -12,21 +12,28 @@ interface QuestionProps {
   readonly options: readonly string[];
   readonly chosen: number | null;
   readonly onChoose: (index: number) => void;
-  /** The label of the button that confirms the choice, which a screen reader is told about. */
+  /**
+   * The label of the button that confirms the choice. Screen readers announce it as the next step.
+   */
   readonly confirmLabel: string;
 }
 
-/** A digit chooses the option with that number. */
+/**
+ * Renders a question with numbered options. Pressing a digit key selects the option with that
+ * number.
+ */
 export function Question({ question, options, chosen, onChoose, confirmLabel }: QuestionProps) {
   const words = useMessages();
   const hasSingleKeys = useApp((state) => state.singleKeys);
   const group = useRef<HTMLFieldSetElement>(null);
-  // The options come before the main button in reading order, so a screen reader would otherwise pass them by.
+  // Focus the question when it appears. It comes before the main button in reading order, so screen
+  // reader users would otherwise miss it.
   useEffect(() => group.current?.focus({ preventScroll: true }), []);
   useStageKey(({ key }) => {
     if (!hasSingleKeys || !/^[1-9]$/.test(key)) return null;
     const index = Number(key) - 1;
-    // A digit without an option is taken too, or it would cut a cable.
+    // Also consume a digit that has no option, or the global shortcut for that digit would cut a
+    // cable.
     return () => index < options.length && onChoose(index);
   });
   return (
@@ -55,7 +62,7 @@ export function Question({ question, options, chosen, onChoose, confirmLabel }: 
 
 interface QuestionResultProps {
   readonly question: string;
-  /** Null if the user skipped the question. */
+  /** The option that the user chose, or null if the user skipped the question. */
   readonly chosen: string | null;
   readonly isRight: boolean;
   /** The sentence that gives the right option. */

@@ -1,8 +1,9 @@
 /**
- * The stage on which lessons, answers, talks, demos and a link's story play: a column beside the map, and a bar.
+ * The "stage" is the shared layout for everything that plays a script, such as lessons, talks,
+ * demos and shared links with captions. It consists of a column next to the map, and a bottom bar.
  *
- * Each of them supplies its own content and says what its controls do. The stage decides where the controls stand on
- * each size of screen, and which keys work them.
+ * The caller supplies the content and the controls' callbacks. The stage decides where the controls
+ * go on each screen size, and which keys operate them.
  */
 import type { ComponentProps, ReactNode } from 'react';
 import { isModeless } from '../../app/state/panels.ts';
@@ -19,7 +20,7 @@ import './story.css';
 
 interface StageColumnProps extends ComponentProps<'section'> {
   readonly main: MainAction | null;
-  /** This stands below the main button. */
+  /** Content to show below the main button. */
   readonly foot?: ReactNode;
 }
 
@@ -42,7 +43,7 @@ export function StageColumn({ main, foot, className = '', children, ...rest }: S
 }
 
 interface StageHeadingProps extends ComponentProps<'div'> {
-  /** The content of the first line, which says where the user is. */
+  /** The content of the heading's first line, which tells the user which lesson or demo is open. */
   readonly place: ReactNode;
   readonly leaveLabel: string;
   readonly onLeave: () => void;
@@ -71,11 +72,11 @@ export function StageHeading({ place, leaveLabel, onLeave, children, ...rest }: 
 
 interface StageBarProps {
   readonly main: MainAction | null;
-  /** Back is disabled without it. */
+  /** Called when the user presses Back. If it is undefined, the Back button is disabled. */
   readonly onBack: (() => void) | undefined;
   readonly place: StepPlace | null;
   readonly canPlay?: boolean;
-  /** Further tools, which stand after Play. */
+  /** Additional buttons, which are shown after the Play button. */
   readonly children?: ReactNode;
 }
 

@@ -1,4 +1,7 @@
-/** The steps of a script: the current one, those that led to it, and the track that lists them all. */
+/**
+ * Components for the steps of a lesson or demo: the current step, the earlier steps, and a row of
+ * numbered buttons for all steps.
+ */
 import type { ComponentProps, ReactNode } from 'react';
 import { ANNOUNCED } from '../kit/announced.ts';
 import { useMessages } from '../kit/context.ts';
@@ -6,7 +9,10 @@ import './steps.css';
 
 export interface StepPlace {
   readonly count: number;
-  /** It lies outside the steps before the first, and at an ending that follows the last. */
+  /**
+   * The index of the current step. It is out of range before the first step, and at the ending that
+   * follows the last step.
+   */
   readonly current: number;
   readonly onGoTo: (index: number) => void;
 }
@@ -33,7 +39,7 @@ export function StepTrack({ count, current, onGoTo }: StepPlace) {
 
 interface EarlierStepsProps extends Pick<StepPlace, 'onGoTo'> {
   readonly steps: readonly { readonly index: number; readonly text: ReactNode }[];
-  /** Only this many of the latest steps are shown. */
+  /** The maximum number of steps to show. The latest steps are kept. */
   readonly limit?: number;
 }
 
@@ -54,7 +60,7 @@ export function EarlierSteps({ steps, onGoTo, limit = 3 }: EarlierStepsProps) {
 }
 
 interface CurrentStepProps extends ComponentProps<'div'> {
-  /** Null for an ending, which has no number. */
+  /** The step's index, or null for the ending after the last step, which has no number. */
   readonly index: number | null;
 }
 

@@ -1,19 +1,37 @@
-/** Fits the map to a story: what takes no part in it is not drawn, and leaves its room to the rest. */
+/**
+ * Adapts a map's layout data (its atlas) to a lesson or demo. Sites, hosts and clients that take no
+ * part are left out, and the map zooms in on the rest where that helps.
+ */
 import type { Scenario } from '../../engine/internal.ts';
 import type { MapAtlas } from '../map/atlas/mumbai.ts';
 import { cornersOf } from '../map/components/scenario-atlas.ts';
 
-/** A network that spans fewer degrees of latitude would be lost in a map of the whole country. */
+/**
+ * A network that spans fewer degrees of latitude than this is too small for a map of the whole
+ * country, so the map zooms in on it.
+ */
 const REGIONAL_SPAN = 12;
-/** The least span in degrees by which a region can still be recognised. */
-const LEAST_SPAN = 8;
-/** On a phone, racks and banks keep this share of their height above or below their city. */
-const FLATTENED = 0.3;
-/** Banks stand further to the side instead, so that their links can still show a fault. */
-const WIDENED = 1.7;
-/** No rack is drawn further from its city, in drawing units. */
-const RACK_REACH = 2;
-/** A pin in the west stands outside the network, where it covers no cable. */
+/** The minimum span of a zoomed map, in degrees, so that the region can still be recognised. */
+const MIN_SPAN = 8;
+/**
+ * On a phone, the vertical offset of a host (a rack or a bank) from its city is multiplied by this
+ * factor.
+ */
+const COMPACT_Y_SCALE = 0.3;
+/**
+ * On a phone, the horizontal offset of a bank from its city is multiplied by this factor, so that
+ * its links stay long enough to show a fault.
+ */
+const COMPACT_X_SCALE = 1.7;
+/**
+ * The largest horizontal offset of a rack from its city, in drawing units. A host further out is
+ * treated as a bank.
+ */
+const MAX_RACK_OFFSET = 2;
+/**
+ * The offset for a client's pin in the western half of the map. It puts the pin outside the
+ * network, where it covers no cable.
+ */
 const WESTERN_PIN = { dx: -0.7, dy: -2 };
 
 interface StoryParts {
@@ -21,15 +39,15 @@ interface StoryParts {
   /** Sites and fibres to leave out. */
   readonly omit: readonly string[];
   readonly isCompact: boolean;
-  /** Frames the network even where the whole country would fit. */
+  /** True to zoom in on the network even if the whole country would fit. */
   readonly isZoomed?: boolean;
 }
 
 const filtered = <T>(all: Readonly<Record<string, T>>, isShown: (id: string) => boolean) =>
   Object.fromEntries(Object.entries(all).filter(([id]) => isShown(id)));
 
-const mapped = <T, U>(all: Readonly<Record<string, T>>, change: (one: T) => U) =>
-  Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));
+const mapped = <T, U>(all: Readonly<Record<string, T>>, change: (value: T) => U) =>
+  Object.fromEntries(Object.entries(all).map(([id, value]) => [id, change(value)]));
 
 function hiddenNodes(
   { sites, hosts, clients, fibres, services }: Scenario,
@@ -41,11 +59,12 @@ function hiddenNodes(
     fibres.filter(({ a, b }) => a === id || b === id).length < 2;
   const hidden = sites
     .filter(
-      ({ id, region }) => isDeadEnd(id) || story.omit.some((one) => one === id || one === region),
+      ({ id, region }) =>
+        isDeadEnd(id) || story.omit.some((omitted) => omitted === id || omitted === region),
     )
     .map(({ id }) => id);
   const inUse = hosts.filter(({ id }) =>
-    Object.values(services).some((one) => one.hosts.includes(id)),
+    Object.values(services).some((service) => service.hosts.includes(id)),
   );
   const spare = hosts.filter(
     (host) => !inUse.includes(host) && inUse.some(({ site }) => site === host.site),
@@ -73,18 +92,21 @@ export function storyAtlas(
   const placed = ({ clients, signs, hostOffsets = {} }: MapAtlas) => {
     const actors = filtered(clients, (id) => story.clients.includes(id));
     if (!outline) return { clients: actors, signs, hostOffsets };
-    const pins = mapped(actors, (one) =>
-      one.at[0] < middle && one.pinOffset.dx > 1 ? { ...one, pinOffset: WESTERN_PIN } : one,
+    const pins = mapped(actors, (client) =>
+      client.at[0] < middle && client.pinOffset.dx > 1
+        ? { ...client, pinOffset: WESTERN_PIN }
+        : client,
     );
     if (!story.isCompact) return { clients: pins, signs, hostOffsets };
-    // A phone's map is wide and low, so each label goes level with its node, on the nearer side.
+    // On a phone the map is wide and short, so put each label at the same height as its node, on
+    // the side nearer to the edge.
     return {
-      clients: mapped(pins, (one) =>
-        one.pinOffset.dx < -1 ? { ...one, pinOffset: { dx: -2.6, dy: 0 } } : one,
+      clients: mapped(pins, (client) =>
+        client.pinOffset.dx < -1 ? { ...client, pinOffset: { dx: -2.6, dy: 0 } } : client,
       ),
       hostOffsets: mapped(hostOffsets, ({ dx, dy }) => ({
-        dx: Math.abs(dx) > RACK_REACH ? WIDENED * dx : dx,
-        dy: FLATTENED * dy,
+        dx: Math.abs(dx) > MAX_RACK_OFFSET ? COMPACT_X_SCALE * dx : dx,
+        dy: COMPACT_Y_SCALE * dy,
       })),
       signs: Object.fromEntries(
         Object.entries(hosts).map(([id, [longitude]]) => {
@@ -96,7 +118,7 @@ export function storyAtlas(
     };
   };
   const isZoomed = story.isZoomed ?? (story.isCompact || isRegional);
-  const pointsInView = story.isCompact || places.length === 0 ? [] : cornersOf(places, LEAST_SPAN);
+  const pointsInView = story.isCompact || places.length === 0 ? [] : cornersOf(places, MIN_SPAN);
   const { phone, shortScreen, strip } = atlas;
   return {
     ...atlas,
@@ -110,7 +132,10 @@ export function storyAtlas(
   };
 }
 
-/** For a lesson on the map of India: frames the replicas, and leaves out the places that have none. */
+/**
+ * Returns a function that adapts the map of India for a lesson. It zooms in on the replicas, and
+ * leaves out the places that have none.
+ */
 export const lessonAtlas =
   (clients: readonly string[], isCompact: boolean) =>
   (atlas: MapAtlas, scenario: Scenario): MapAtlas => {

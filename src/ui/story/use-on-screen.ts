@@ -3,8 +3,9 @@ import { isNarrated } from '../../app/player/guided.ts';
 import { useApp } from '../kit/context.ts';
 
 /**
- * The player enters a step at once, and the picture follows when the worker has sought its moment. Until then, this
- * returns the value that went with the picture on screen, or null if there was none. `value` must be memoized.
+ * Delays a value so that it stays in step with the picture on screen. A script enters its next step
+ * immediately, but the picture changes only when the worker has finished seeking. During that seek,
+ * this hook returns the previous value, or null if there was none. `value` must be memoized.
  */
 export function useOnScreen<Value>(value: Value): Value | null {
   const isBehind = useApp((state) => state.isSeeking && isNarrated(state));

@@ -1,7 +1,10 @@
 import { useEffect, useEffectEvent } from 'react';
 import { useShell } from '../kit/context.ts';
 
-/** Handles the keys for which `actionOf` returns an action, unless a panel or a page covers the stage. */
+/**
+ * Adds keyboard shortcuts to a lesson or demo. `actionOf` returns the action for a key press, or
+ * null to ignore it. Keys are ignored while a panel or a page is open.
+ */
 export function useStageKey(actionOf: (event: KeyboardEvent) => (() => void) | null): void {
   const { store } = useShell().app;
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {

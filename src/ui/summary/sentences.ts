@@ -1,4 +1,7 @@
-/** The run in words, for those who cannot see the map and the charts. */
+/**
+ * Builds the sentences of the run summary, which describes the map and the charts for screen reader
+ * users.
+ */
 import type { OperationRecord, Scenario } from '../../engine/internal.ts';
 import { currentMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
@@ -24,7 +27,7 @@ export interface SummaryWords {
   readonly labels: DashboardMessages;
 }
 
-const MOST_LOSSES_NAMED = 5;
+const MAX_LOSSES_NAMED = 5;
 
 const namesOf = (words: Messages, hosts: readonly string[]): string[] =>
   hosts.map((host) => placeName(words, host));
@@ -57,7 +60,7 @@ export function sidesText({ words, text }: SummaryWords, state: State): string {
 export const leaderText = ({ words, text }: SummaryWords, { summary: { leader } }: State): string =>
   leader === null ? '' : text.leader({ name: placeName(words, leader) });
 
-/** The cut cables and the other faults. */
+/** Describes the cut cables and the other active faults. */
 export function networkText(
   { words, text }: SummaryWords,
   state: State,
@@ -75,7 +78,7 @@ export function networkText(
     .join(' ');
 }
 
-/** Which machines a named cut would cut off. */
+/** Describes which hosts one of the scenario's predefined partitions would cut off. */
 export function cutOffText({ words, text }: SummaryWords, cut: Scenario['cuts'][number]): string {
   const [smallest] = cut.groups.toSorted((a, b) => a.hosts.length - b.hosts.length);
   if (cut.groups.length !== 2 || !smallest?.hosts.length) return '';
@@ -101,7 +104,10 @@ export const resultText = (
     result: [refusedBy ? upperFirst(refusedBy.full) : headline, detail].filter(Boolean).join(', '),
   });
 
-/** What became of a payment that got no answer. The caption tells it only for a while. */
+/**
+ * Describes the actual outcome of a payment that got no answer. The main caption shows this only
+ * temporarily.
+ */
 export function unansweredText({ words }: SummaryWords, { scenario, summary }: State): string {
   if (!summary.unansweredPayment || !hasPlainWallets(scenario)) return '';
   const { operation, effect } = summary.unansweredPayment;
@@ -109,14 +115,14 @@ export function unansweredText({ words }: SummaryWords, { scenario, summary }: S
   return words.unanswered[effect.result]({ clientName, amount: amountAsked(operation) });
 }
 
-/** The lost writes of the run, the user's own first. */
+/** Lists the run's lost writes, starting with the user's own. */
 export function lossesText({ words, text }: SummaryWords, { scenario, summary }: State): string {
   if (summary.lostWrites.length === 0) return '';
   const versions = new Set(summary.lostWrites.map(({ version }) => version));
   const lost = summary.operations.filter(({ id }) => versions.has(id));
   const writes = lost
     .toSorted((a, b) => Number(b.byHand) - Number(a.byHand))
-    .slice(0, MOST_LOSSES_NAMED)
+    .slice(0, MAX_LOSSES_NAMED)
     .map((write) => requestName(words, scenario, write));
   return lost.length === 0 ? '' : text.lost({ writes, moreCount: lost.length - writes.length });
 }
@@ -137,7 +143,7 @@ interface Readings {
   readonly latency: LatencyReading;
 }
 
-/** The figures of the meters, and the latency. */
+/** Describes the two meters and the latency. */
 export function figuresText(wording: SummaryWords, readings: Readings): string {
   const { availability, consistency, latency } = readings;
   const times = latency.figures.map(({ time, label }) => `${time} ${label}`.trim());
@@ -151,14 +157,18 @@ export function figuresText(wording: SummaryWords, readings: Readings): string {
   ].join(' ');
 }
 
-/** Changes with the situation, and not with every request that is counted, so that the figures are spoken rarely. */
+/**
+ * Returns a key that decides when the meters' figures are announced again. The key changes with the
+ * mode, the faults or the verdicts, but not with every request, so that announcements are rare.
+ */
 export function figuresTopic(state: State, { availability, consistency }: Readings): string {
   const { window, sides, availability: overall } = state.summary.outcomes;
   return JSON.stringify([
     [availability.term, currentMode(state), state.run.settings, state.run.seed],
     [window.kind, window.since, sides.map(({ hosts }) => hosts)],
     (sides.length > 0 ? sides : [overall]).map(availabilityGrade),
-    // A statement in the colour of an anomaly names a broken invariant.
+    // Include the meter's statement only if it has the anomaly tone, in which case it names a
+    // broken invariant.
     [consistency.verdict.text, consistency.tone === 'stale' && consistency.statement].filter(
       Boolean,
     ),

@@ -5,7 +5,10 @@ import { canHoldFocus } from '../kit/focus.ts';
 import type { SummaryProps } from './summary.tsx';
 import './summary.css';
 
-/** Each leads to the first of its selectors that is on screen. */
+/**
+ * The CSS selectors for each skip link's target. The link focuses the first matching element that
+ * can take the focus.
+ */
 const TARGETS = {
   summary: ['.run-summary'],
   mode: ['.stage .mode-toggle :checked', '.side :checked', '.side button'],
@@ -19,7 +22,10 @@ const goTo = (selectors: readonly string[]): void =>
     .find(canHoldFocus)
     ?.focus();
 
-/** The page's first Tab stops. They are buttons, since the address's fragment holds the run. */
+/**
+ * Renders the skip links, which are the page's first Tab stops. They are buttons instead of `#`
+ * links, because the URL fragment holds the run.
+ */
 export function SkipLinks({ loaded: { text } }: SummaryProps) {
   const links = useApp(
     useShallow((state): (keyof typeof TARGETS)[] => {

@@ -1,4 +1,7 @@
-/** What the opening says to those who cannot see it: the captions that have passed, and how to go on. */
+/**
+ * Builds the screen reader text for the app's guided introduction: the captions that have gone by,
+ * and a hint on how to continue.
+ */
 import { OPENING_SECOND_MODE } from '../../app/run/main-service.ts';
 import { promptedAmount } from '../../app/player/guided.ts';
 import type { State } from '../../app/state/state.ts';
@@ -7,7 +10,10 @@ import { spokenCaption } from '../wording/caption-text.ts';
 import { askedCut } from '../map/run/use-asked-cut.ts';
 import type { SummaryWords } from './sentences.ts';
 
-/** The captions that went by without a press since the script last waited for one. */
+/**
+ * Returns the captions that advanced automatically since the script last waited for the user, one
+ * per line.
+ */
 export function passedCaptions({ words }: SummaryWords, state: State): string {
   const guided = state.guided!;
   const { steps, captionText } = guided.script;

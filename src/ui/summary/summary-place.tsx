@@ -1,4 +1,4 @@
-/** Lazy-loads the summary and the links that lead to it. */
+/** Lazily loads the run summary for screen readers, and the skip links that lead to it. */
 import { isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import type { Language } from '../../engine/internal.ts';
 import { loadDashboard } from '../meters/text/load.ts';

@@ -1,4 +1,8 @@
-/** The screen in words, to be read at leisure. It is drawn only while it has the keyboard's focus. */
+/**
+ * A text summary of the run on screen, for screen reader and keyboard users. It is visible only
+ * while it has the keyboard focus. Paragraphs marked with `announced` are also spoken when they
+ * change.
+ */
 import { useShallow } from 'zustand/shallow';
 import {
   inOpening,
@@ -61,7 +65,8 @@ export function Summary({ loaded }: SummaryProps) {
       {isOpening ? (
         <OpeningStep wording={wording} />
       ) : (
-        // A lesson or a demo has figures of its own, and keeps some back until it has asked for them.
+        // Leave out the outcomes during a lesson or demo. It shows its own figures, and hides some
+        // until the user has predicted them.
         !isScripted && <Outcomes wording={wording} />
       )}
       {isPaused && !isScripted && <p>{loaded.text.paused}</p>}
@@ -117,7 +122,10 @@ function OpeningStep({ wording }: PartProps) {
           {caption}
         </p>
       ))}
-      {/* Every other caption tells of its payment itself. */}
+      {/*
+       * Announce the payments' results only at the split-brain step, because every other caption
+       * already describes its payment.
+       */}
       {isSplitBrain && <Results wording={wording} order="earlier" />}
       <p {...announced({ order: 'hint', topic: hint && `step ${index} ${marked.length}` })}>
         {hint}
@@ -157,7 +165,7 @@ type ResultProps = PartProps & { readonly order: 'action' | 'earlier' };
 
 function Results(props: ResultProps) {
   const phones = useApp((state) => state.summary.phones);
-  // A payment in several steps has its own sentence, on its phone.
+  // Skip multi-step payments, whose results are announced by the client's own panel.
   if (useApp(hasFlows)) return null;
   return phones.map((phone) => <Result key={phone.client} phone={phone} {...props} />);
 }
@@ -175,7 +183,10 @@ function Result({ wording, order, phone }: ResultProps & { readonly phone: Phone
   );
 }
 
-/** A system's meters are spoken when one of them meets or misses its condition, and when the user changes the run. */
+/**
+ * Describes the custom meters of a system (a model of a real service). They are announced when a
+ * meter starts or stops meeting its condition, and when the user changes the run.
+ */
 function SystemFigures({ columns }: { readonly columns: readonly ScoreboardRow[] }) {
   const shell = useShell();
   const { values, isCurrent } = useColumnValues(columns);
@@ -197,7 +208,8 @@ function Figures({ wording, name = '' }: PartProps & { readonly name?: string })
   const readings = { ...useMeterReadings(view), latency: latencyReading(view) };
   const { outcomes, wholeRun } = view.metrics;
   const topic = useApp((state) => figuresTopic(state, readings));
-  // The figures of a fault stay marked through its repair, or they would be spoken a second time.
+  // Keep the figures marked for announcement while a fault is repaired. Removing the mark and
+  // adding it again would announce them twice.
   const isReady =
     (useApp(hasFiguresYet) || outcomes.window.until !== null) && wholeRun.requests > 0;
   return (
@@ -210,7 +222,8 @@ function Figures({ wording, name = '' }: PartProps & { readonly name?: string })
 
 function Losses({ wording }: PartProps) {
   const { app } = useShell();
-  // Naming them takes a pass over all requests, so it waits for a change among the losses.
+  // Re-render only when the lost writes change, because listing them requires a pass over all
+  // requests.
   useApp(({ summary: { lostWrites } }) => `${lostWrites.length} ${lostWrites.at(-1)?.version}`);
   const isAtRest = useApp(({ summary }) => summary.outcomes.window.until !== null);
   const losses = lossesText(wording, app.store.getState());
@@ -221,7 +234,8 @@ function NamedCuts({ wording }: PartProps) {
   const { app, words, system } = useShell();
   const cuts = useApp((state) => state.scenario.cuts);
   const cutFibres = useApp(useShallow((state) => Object.keys(state.summary.cutPositions)));
-  // The opening and a lesson offer their own controls.
+  // Do not offer these partitions in the guided introduction or in a lesson, which have their own
+  // controls.
   const canCut = useApp((state) => !inOpening(state) && !inLesson(state) && !isInputLocked(state));
   const isUntouched = useApp(({ run, guided }) => run.interventions.length === 0 && !guided);
   if (!canCut || cuts.length === 0) return null;

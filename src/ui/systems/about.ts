@@ -8,12 +8,19 @@ import { count } from '../text/format.ts';
 import type { ShellContext } from '../kit/context.ts';
 import type { Reword } from './system-words.ts';
 
-/** Wording that shows values as plain numbers, used until the scenario's own wording has loaded. */
+/**
+ * Returns messages that show values as plain numbers. They are used until the scenario's own
+ * wording has loaded.
+ */
 const bare = (words: Messages): Messages => ({
   ...words,
   outcome: { ...words.outcome, sees: ({ valueSeen }) => count(valueSeen) },
 });
 
+/**
+ * Returns the shell context with its messages reworded for the kind of value that the displayed key
+ * holds.
+ */
 export function useFocusedShell(shell: ShellContext): ShellContext {
   const { app, words: from, language, system } = shell;
   const scenario = useStore(app.store, (state) => state.scenario);
@@ -35,7 +42,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   }, [isWanted, language]);
   const isLoaded = loaded?.language === language;
   const reword = isLoaded && (system || kinds.length > 0) && loaded.reword;
-  // Compared as text, so that a new copy of the scenario does not reword the page.
+  // Serialize the relevant parts of the scenario, so that a new but equal scenario object does not
+  // rebuild the messages.
   const data = JSON.stringify([kinds, service, key, settings.dynamo?.maxAge]);
   const words = useMemo(
     () => reword && reword(from, system, scenario),

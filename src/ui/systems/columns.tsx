@@ -1,4 +1,7 @@
-/** The columns of a system's table and their figures, which side by side shows too. */
+/**
+ * A system (a model of a real service) has a table of results, with a column for each metric. This
+ * file selects those columns and renders their values. The side-by-side view uses them too.
+ */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { inLesson, isRecording } from '../../app/player/guided.ts';
@@ -21,7 +24,10 @@ import { latestDemoOf } from './latest-demo.ts';
 import { useReadings } from './system.ts';
 import './columns.css';
 
-/** The columns of the chapter that the user came from, or else those of the data on display. */
+/**
+ * Returns the table's columns: those of the chapter whose demo the user last watched, or else the
+ * defaults for the displayed data.
+ */
 export function useColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();
   const latest = useStore(latestDemoOf(mainApp));
@@ -34,8 +40,8 @@ export function useColumns(): readonly ScoreboardRow[] {
 }
 
 /**
- * The columns that serve as the meters of the run on screen. There are none outside a system, in a lesson, and in a
- * chapter that asks for the two standard meters.
+ * Returns the columns to show as meters, instead of the two standard meters. The list is empty
+ * outside a system, in a lesson, and in a chapter that asks for the standard meters.
  */
 export function useMeteredColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();
@@ -47,7 +53,10 @@ export function useMeteredColumns(): readonly ScoreboardRow[] {
   return isTaught || chapter?.dashboard ? [] : columns;
 }
 
-/** The columns' readings at the playhead. During a seek the last ones stay, as the map does. */
+/**
+ * Returns the columns' values at the current simulated time. During a seek it returns the previous
+ * values, which match what the map still shows.
+ */
 export function useColumnValues(columns: readonly ScoreboardRow[]) {
   const readings = useReadings(readingsOfColumns(columns));
   const measured = useApp(({ isSeeking }) => isSeeking) ? null : readings;
@@ -56,7 +65,7 @@ export function useColumnValues(columns: readonly ScoreboardRow[]) {
   return { values: measured ?? last ?? {}, isCurrent: measured !== null };
 }
 
-/** Lists the requests or accounts behind a column's figure. */
+/** Opens the panel that lists the requests or accounts that a column's value counts. */
 export function openCases({ app, screen }: ShellContext, reading: string): void {
   screen.setState({ casesMetric: reading });
   app.actions.openPanel('cases');
@@ -66,14 +75,14 @@ export function ColumnValue(props: {
   readonly column: ScoreboardRow;
   readonly readings: Readings;
   readonly values: SystemReadingValues;
-  /** True while the figure is still growing. */
+  /** True if the run is not finished, so the value may still grow. */
   readonly isPartial?: boolean;
 }) {
   const { column, readings, values, isPartial } = props;
   const text = useLazy(loadControls)?.readings;
   const value = values[column.reading] ?? null;
   const unmet = unmetCondition(column, values);
-  // A goal may yet be met.
+  // Do not mark a goal as missed while the value may still grow.
   const mark = unmet === 'goal' && isPartial ? undefined : unmet;
   const [figure, note] = cellOf(useMessages(), readings, column.reading, values);
   const isOnlyAtRisk = note !== '' && values[`${column.reading}:lost`] === 0;

@@ -2,7 +2,10 @@ import { invariantRowsOf, readingsOfColumns, unmetCondition } from '../../engine
 import { useShell } from '../kit/context.ts';
 import { useReadings } from './system.ts';
 
-/** The readings that break one of the open system's invariants at the playhead. Null while they are being measured. */
+/**
+ * Returns the names of the metrics that violate an invariant of the open system (a model of a real
+ * service) at the current time. Returns null while they are being measured.
+ */
 export function useBrokenInvariants(): readonly string[] | null {
   const record = useShell().system?.record;
   const invariants = record ? invariantRowsOf(record) : [];

@@ -17,13 +17,13 @@ import type { Notice } from '../../app/state/state.ts';
 import type { ShellContext } from '../kit/context.ts';
 
 /** When invalid parts of a system are left out, the warning names at most this many of them. */
-const MOST_LISTED = 5;
+const MAX_LISTED_PARTS = 5;
 
 function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSystem>): Notice | null {
   if (!problem) return null;
   const { kind, path, parameters } = problem;
-  const more = omitted.length > MOST_LISTED ? ['…'] : [];
-  const parts = [...omitted.slice(0, MOST_LISTED), ...more].join(', ');
+  const more = omitted.length > MAX_LISTED_PARTS ? ['…'] : [];
+  const parts = [...omitted.slice(0, MAX_LISTED_PARTS), ...more].join(', ');
   return {
     key: 'systemOmitted',
     parameters: { ...parameters, kind, field: path || 'system', parts },

@@ -19,7 +19,10 @@ const USUAL_ROWS: Readonly<Record<NonNullable<Focus['invariant']>, ScoreboardRow
   moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
 };
 
-/** `including` adds that reading's column, which may be of another chapter. */
+/**
+ * Returns the metrics to show for the run on screen, with their definitions and labels. `including`
+ * names a metric to add if it is not among the defaults, for example one from another chapter.
+ */
 export function useScoreboard(
   text: ControlMessages['cases'] | undefined,
   including?: string | null,

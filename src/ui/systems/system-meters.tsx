@@ -1,4 +1,7 @@
-/** A system's meters: a card for each column of its table, measured as the table's current row is. */
+/**
+ * The custom meters of a system (a model of a real service). There is a card for each column of the
+ * system's table of results, with the same value as the table's current row.
+ */
 import { unmetCondition } from '../../engine/internal.ts';
 import type { ScoreboardRow } from '../../engine/internal.ts';
 import { systemMessage } from '../choices/controls.ts';
@@ -7,7 +10,10 @@ import type { SystemReadingValues } from '../text/readings.ts';
 import { ColumnValue, openCases, useColumnValues } from './columns.tsx';
 import './system-meters.css';
 
-/** A column that states no condition has no tone, since nothing says whether its figure is good. */
+/**
+ * Returns the colour tone of a card. A column without a condition has no tone, because its value is
+ * neither good nor bad.
+ */
 function toneOf(column: ScoreboardRow, values: SystemReadingValues) {
   const isJudged = (column.must ?? column.goal) && (values[column.reading] ?? null) !== null;
   return isJudged ? (unmetCondition(column, values) ?? 'met') : undefined;

@@ -25,6 +25,10 @@ const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ 
 const without = (table: Table, renamed: Table): Table =>
   Object.fromEntries(Object.entries(table).filter(([id]) => !Object.hasOwn(renamed, id)));
 
+/**
+ * Returns the messages with a system's own display names for its places, clients, partitions and
+ * cables.
+ */
 export function withNames(words: Messages, text: Table, scenario: Scenario): Messages {
   const { sites, hosts, clients, fibres, cuts, services } = scenario;
   const placeIds = idsOf([...sites, ...hosts]);

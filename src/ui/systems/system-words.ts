@@ -1,4 +1,8 @@
-/** Words the page for the data on display, and each request for its own data, in the system's terms. */
+/**
+ * Rewords the page's messages in the terms of a system (a model of a real service), such as seats
+ * instead of rupees. The page as a whole uses the terms of the displayed key, and each request uses
+ * the terms of its own key.
+ */
 import { focusOf, valueKindOfKey } from '../../app/run/focus.ts';
 import { KINDS, keyGroupOf, nameOfCall, stageIn } from '../../engine/internal.ts';
 import type { Language, OperationId, Scenario } from '../../engine/internal.ts';
@@ -16,7 +20,11 @@ import { kilometresAt } from './track-position.ts';
 
 type System = NonNullable<ShellContext['system']>;
 
-/** Where clients write the time, under this or another strategy, a value is a position or a time of day. */
+/**
+ * Returns a formatter for a service whose clients write the current time as their value, under any
+ * strategy. Such a value is shown as a position or a time of day. Returns undefined for other
+ * services.
+ */
 function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, service: string) {
   const holdsTime =
     clients.some((client) => client.service === service && client.workload?.writesTime) ||
@@ -26,7 +34,10 @@ function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, 
   return record.clock && ((n: number) => (n < 1000 ? count(n) : storyTime(record.clock, n * 1000)));
 }
 
-/** The terms of one key hold for all keys of its kind in any service that could hold that key. */
+/**
+ * Returns the kind of value that a key holds, with the system's terms for it. A key without terms
+ * of its own uses those of another key of the same kind.
+ */
 function subjectOf(
   system: System | undefined,
   scenario: Scenario,
@@ -37,10 +48,10 @@ function subjectOf(
   const kind = valueKindOfKey(settings, key);
   if (!system || kind === 'rupees') return kind;
   const named = Object.keys(system.text)
-    .map((one) => /^(?:value|write|read|noun)\.([^.]+)\.(.+)$/.exec(one) ?? [])
+    .map((textKey) => /^(?:value|write|read|noun)\.([^.]+)\.(.+)$/.exec(textKey) ?? [])
     .filter(([, , own = '']) => valueKindOfKey(settings, own) === kind);
   const [, owner, own] =
-    named.find((one) => one[1] === service && one[2] === key) ?? named[0] ?? [];
+    named.find((match) => match[1] === service && match[2] === key) ?? named[0] ?? [];
   if (!owner) return kind;
   const [value, write, read, noun] = ['value', 'write', 'read', 'noun'].map(
     (part) => system.text[`${part}.${owner}.${own}`],
@@ -65,7 +76,8 @@ export async function loadSystemWords(language: Language): Promise<Reword> {
       if (!settings) return words;
       const group = keyGroupOf(settings, key);
       const table = group?.flow ?? KINDS[group?.kind ?? 'wallet'].flow;
-      // A flow is about the data of the service that its key names, as a checkout is about the stock.
+      // A multi-step payment uses the terms of the service that its key names. For example, a
+      // checkout uses those of the stock.
       const [named = ''] = key.split(':');
       const own = wordsOf(
         subjectOf(system, scenario, table && named in scenario.services ? named : service, key),
@@ -83,7 +95,7 @@ export async function loadSystemWords(language: Language): Promise<Reword> {
       return { ...own, flowReply, flowCall };
     };
     const { service, key, settings } = focusOf(scenario);
-    const darkens = settings.dynamo?.maxAge !== undefined;
-    return { ...reword(words, subjectOf(system, scenario, service, key), darkens), about };
+    const boundsStaleness = settings.dynamo?.maxAge !== undefined;
+    return { ...reword(words, subjectOf(system, scenario, service, key), boundsStaleness), about };
   };
 }

@@ -10,10 +10,14 @@ import {
 import { filled, type SystemReadingValues } from '../text/readings.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 
+/**
+ * Subscribes to measurements from the worker while the component is mounted. Each request is a JSON
+ * string, under which its result appears in the store's `timelineResults`.
+ */
 export function useWanted(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);
-  // Ask before the browser lays out the view, so that the worker computes meanwhile.
+  // Use a layout effect, so that the worker computes while the browser lays out the view.
   useLayoutEffect(() => {
     const readings = JSON.parse(json) as string[];
     if (readings.length === 0) return undefined;

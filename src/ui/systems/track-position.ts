@@ -2,14 +2,17 @@ import type { Scenario, SystemRecord, TrackSettings } from '../../engine/interna
 
 const METRES_PER_DEGREE = 111_200;
 
-/** Length in metres of a moving client's route, on a flat approximation of the earth. */
+/** Returns the length in metres of a moving client's route, treating the earth as flat. */
 export function trackLength(track: TrackSettings, { sites }: Scenario): number {
   const [a, b] = [track.fromSite, track.toSite].map((id) => sites.find((site) => site.id === id)!);
   const east = (b!.lon - a!.lon) * Math.cos(((a!.lat + b!.lat) * Math.PI) / 360);
   return METRES_PER_DEGREE * Math.hypot(east, b!.lat - a!.lat);
 }
 
-/** A moving client's distance in metres from `fromSite` at time `ms`. It stops at the route's end. */
+/**
+ * Returns a moving client's distance in metres from `fromSite` at time `ms`. The client stops at
+ * the end of its route.
+ */
 export const trackPosition = (track: TrackSettings, scenario: Scenario, ms: number): number =>
   Math.min(trackLength(track, scenario), (track.start ?? 0) + (track.speed * ms) / 3600);
 

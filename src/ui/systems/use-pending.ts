@@ -3,8 +3,8 @@ import { useApp } from '../kit/context.ts';
 import { useReadings } from './system.ts';
 
 /**
- * Counts the payments that are pending at the moment (`now`) and those that were pending at any time (`ever`). Uses the
- * same metric queries as the table, so that the numbers match it.
+ * Counts the payments that are pending now (`now`), and those that were pending at any time
+ * (`ever`). It uses the same metrics as the system's table of results, so that the numbers match.
  */
 export function usePending(): { readonly now: number; readonly ever: number } {
   const service = useApp(

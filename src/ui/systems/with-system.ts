@@ -9,14 +9,19 @@ import type { ShellContext } from '../kit/context.ts';
 import { withPrices } from './prices.ts';
 
 /**
- * True if the scenario may need the system UI to be loaded. A custom scenario that declares data types (`keys`) may
- * need it too.
+ * Returns true if the scenario may belong to a system (a model of a real service), so that the code
+ * for systems must be loaded. A custom scenario that declares data types (`keys`) may need that
+ * code too.
  */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'
     ? scenario !== OPENING_SCENARIO
     : scenario.system !== undefined || Object.values(scenario.services).some(({ keys }) => keys);
 
+/**
+ * Loads the system that the current scenario belongs to, and returns the shell context with that
+ * system added.
+ */
 export function useWithSystem(shell: ShellContext): ShellContext {
   const { app, screen, language } = shell;
   const now = useStore(app.store, ({ run }) => run.scenario);
@@ -42,7 +47,8 @@ export function useWithSystem(shell: ShellContext): ShellContext {
     };
   }, [app, scenario, language]);
   const current = loaded && isSameRunPart(loaded.scenario, now) ? loaded : undefined;
-  // A demo may play a variant of the scenario, and its page must stay while that loads.
+  // During a demo, keep the previous system while the next one loads. A demo may switch to a
+  // variant of the scenario, and the system's page must not disappear meanwhile.
   const isInDemo = useStore(app.store, (state) => demoIdOf(state) !== null);
   const found = (isInDemo ? loaded : current)?.system;
   // If parts of the system are unusable, tell the user once per scenario, after any other notice has closed.

@@ -11,7 +11,10 @@ type CatalogueFile<T> =
   | { readonly forValueKind?: never; readonly hiLatn: T }
   | { readonly forValueKind?: never; readonly hi: T };
 
-/** Each language of a catalogue is loaded apart. The `__NO_SIDE_EFFECTS__` annotation lets the bundler drop unused loaders. */
+/**
+ * Creates a function that loads a catalogue in one language, so that each language is a separate
+ * chunk. The `__NO_SIDE_EFFECTS__` annotation lets the bundler drop unused loaders.
+ */
 /* @__NO_SIDE_EFFECTS__ */
 export function catalogueLoader<T>(
   files: Readonly<Record<Language, () => Promise<CatalogueFile<T>>>>,

@@ -1,4 +1,7 @@
-/** The app's main English messages, which define the type of the translations. `catalogues.ts` lists the rest. */
+/**
+ * The app's main English messages, which also define the type of the translations. Other catalogues
+ * are in the `text/` folders next to the code that shows them.
+ */
 import type { MessageDetails, OperationId, OperationRecord } from '../../engine/internal.ts';
 import type { Subject } from './datatypes/record.ts';
 import { en as places } from './page/places/en.ts';
@@ -23,15 +26,24 @@ export const en = {
 
 /** The type of every language's catalogue, so that a missing key or parameter does not compile. */
 export type Messages = typeof en & {
-  /** What they have been reworded for. */
+  /** The kind of value that these messages have been reworded for, such as seats. */
   readonly subject?: Subject;
-  /** In a scenario with several kinds of data: the messages for the data that a request is about. */
+  /**
+   * Returns the messages for the kind of data that a request accesses. It is set only in a scenario
+   * with several kinds of data.
+   */
   readonly about?: (request: Pick<OperationRecord, 'service' | 'op'>) => Messages;
-  /** For a key that runs flows: what the client was told, by its reply or by a later status check. */
+  /**
+   * Describes the status that a client learned from its reply or from a later status check. It is
+   * set only for a key that holds multi-step payments.
+   */
   readonly flowReply?: (
     request: OperationRecord,
     status?: MessageDetails['status'],
   ) => { headline: string; detail: string };
-  /** For a key that runs flows: what one of its calls asks another service to do. */
+  /**
+   * Describes what a call asks another service to do. It is set only for a key that holds
+   * multi-step payments.
+   */
   readonly flowCall?: (call: OperationId) => string;
 };

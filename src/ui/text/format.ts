@@ -1,20 +1,24 @@
 /** Number formats for all languages: Latin digits, Indian digit grouping, and a no-break space before units. */
 const grouped = new Intl.NumberFormat('en-IN', { maximumFractionDigits: 0 });
 
+/** Formats a whole number with Indian digit grouping, e.g. "1,00,000". */
 export function count(value: number): string {
   return grouped.format(value);
 }
 
 /** Formats a count with its noun. Only 1 is singular; `Intl.PluralRules` would also make 0 singular in Hindi. */
-export const plural = (n: number, one: string, many = `${one}s`): string =>
-  `${count(n)} ${n === 1 ? one : many}`;
+export const plural = (n: number, singular: string, many = `${singular}s`): string =>
+  `${count(n)} ${n === 1 ? singular : many}`;
 
 export function rupees(value: number): string {
   return value < 0 ? `-₹${grouped.format(-value)}` : `₹${grouped.format(value)}`;
 }
 
-/** Long durations that are whole minutes or hours use those units: "3 h", not "10800.0 s". */
-const LONG = [
+/**
+ * The units for long durations that are whole hours or minutes, so that they are shown as "3 h" and
+ * not as "10800.0 s".
+ */
+const LONG_UNITS = [
   [3_600_000, 'h'],
   [60_000, 'min'],
 ] as const;
@@ -26,7 +30,7 @@ export const kilometres = (km: number): string => `${count(km)}\u00a0km`;
 /** Formats microseconds as "40 ms" or "4.2 s", or in whole minutes or hours, such as "3 h". */
 export function duration(micros: number): string {
   const millis = Math.round(micros / 1000);
-  const long = millis > 60_000 && LONG.find(([unit]) => millis % unit === 0);
+  const long = millis > 60_000 && LONG_UNITS.find(([unit]) => millis % unit === 0);
   if (long) return `${count(millis / long[0])}\u00a0${long[1]}`;
   return millis < 1000 ? `${millis}\u00a0ms` : `${(millis / 1000).toFixed(1)}\u00a0s`;
 }
@@ -61,6 +65,7 @@ export function factor(value: number): string {
     : `${value < 2 ? Number(value.toFixed(1)) : Math.round(value)}x`;
 }
 
+/** Joins items into a list such as "a, b and c", with `and` as the last separator. */
 export function list(items: readonly string[], and: string): string {
   if (items.length < 2) return items.join('');
   return `${items.slice(0, -1).join(', ')} ${and} ${items.at(-1)}`;

@@ -6,7 +6,10 @@ export function nameOrId(table: Readonly<Record<string, string>>, id: string): s
   return Object.hasOwn(table, id) ? table[id]! : id;
 }
 
-/** A numbered machine of a known place is named after it, as in "Andheri 2". */
+/**
+ * Returns the display name of a site or host. A numbered host in a known place is named after the
+ * place, as in "Andheri 2".
+ */
 export function placeName({ places }: Messages, id: string): string {
   if (Object.hasOwn(places, id)) return nameOrId(places, id);
   const [, place = '', number] = /^(.+)-(\d)$/.exec(id) ?? [];
@@ -17,7 +20,10 @@ export const shortPlaceName = (words: Messages, id: string): string =>
 export const homeName = (words: Messages, client: string, site: string): string =>
   Object.hasOwn(words.homes, client) ? nameOrId(words.homes, client) : placeName(words, site);
 
-/** A link without a name of its own is named after the known places that its id joins, as in "Mumbai-Delhi". */
+/**
+ * Returns the display name of a link. A link without a name of its own is named after the two
+ * places in its id, as in "Mumbai-Delhi".
+ */
 export function fibreName({ fibres, places }: Messages, id: string): string {
   const ends = id.split('-');
   const joinsPlaces = !Object.hasOwn(fibres, id) && ends.every((end) => Object.hasOwn(places, end));
@@ -47,14 +53,19 @@ export const groupName = (words: Messages, ...ids: readonly string[]): string =>
 export const inGroupName = (words: Messages, ...ids: readonly string[]): string =>
   sidesName(words, words.inGroup, ids);
 
-/** A client's display name: a personal name, or "Customer 7" for `customer-7` and `crowd-7`. */
+/**
+ * Returns a client's display name: a personal name, or "Customer 7" for `customer-7` and `crowd-7`.
+ */
 export function personName(words: Messages, client: string): string {
   const customer = /^(?:customer|crowd)-(\d+)$/.exec(client);
   if (customer) return words.operations.customer({ clientNumber: Number(customer[1]) });
   return nameOrId(words.people, client);
 }
 
-/** A letter keeps its vowel sign. A lone Devanagari "ra" looks like the rupee sign, so it takes the next letter along. */
+/**
+ * Matches the initial of a name: its first letter, with any Devanagari vowel sign. The Devanagari
+ * letter "ra" alone looks like the rupee sign, so the next letter is included after it.
+ */
 const INITIAL = /^(\u0930.\p{M}*|.[\u093E-\u094C]?)/u;
 
 export const personInitial = (words: Messages, client: string): string =>

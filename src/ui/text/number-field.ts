@@ -1,9 +1,9 @@
-/** Why a number field does not use its text. */
+/** The validation messages of a number input, which explain why the typed text was not accepted. */
 import type { Language } from './load.ts';
 
 interface NumberFieldMessages {
   readonly empty: string;
-  /** `examples` lists forms that the field reads. */
+  /** The message for text that is not a number. `examples` lists formats that the field accepts. */
   readonly unread: (p: { examples: string }) => string;
   readonly ambiguous: string;
   readonly notWhole: string;

@@ -27,20 +27,26 @@ export function filled(
 ): string {
   return template.replaceAll(
     PLACEHOLDER,
-    (whole, name: string, one?: string, other?: string, named?: string) => {
+    (whole, name: string, singular?: string, other?: string, named?: string) => {
       const value = values[name];
       if (value === undefined) return whole;
       const shown = formatReading(readings[name]!, value);
       if (named) return readingCounts(words, readings, name, values) ?? shown;
-      return one === undefined ? shown : `${shown} ${value === 1 ? one : other}`;
+      return singular === undefined ? shown : `${shown} ${value === 1 ? singular : other}`;
     },
   );
 }
 
-/** These have no value only where no checker applies. */
+/**
+ * The metrics that come from a consistency checker. They are null only if no checker applies to the
+ * data.
+ */
 const CHECKS = ['staleReads', 'staleness', 'violations'];
 
-/** A table's figure and its note. Under the heading "lost" stand only the writes that no live replica holds. */
+/**
+ * Returns the figure and the note for a metric's cell in a table of results. For lost writes, the
+ * figure counts only the writes that no live replica holds.
+ */
 export function cellOf(
   words: OutcomeMessages,
   readings: Readings,

@@ -1,6 +1,6 @@
 import type { SafeguardId } from '../../engine/internal.ts';
 
-/** The field's terms, which stay English in every language. */
+/** The technical names of the protocols' safeguards, which stay in English in every language. */
 export const SAFEGUARD_NAMES: Readonly<Record<SafeguardId, string>> = {
   preVote: 'PreVote',
   checkQuorum: 'CheckQuorum',

@@ -1,4 +1,7 @@
-/** The names of counts. A system, lesson or view chooses which counts to show; what they are called is decided here. */
+/**
+ * Names counts of request results, such as "48 refused". Systems, lessons and views choose which
+ * counts to show, but all take the wording from here.
+ */
 import { resultsCountedBy } from '../../engine/internal.ts';
 import type { Outcomes, Readings, RequestResult, SystemText } from '../../engine/internal.ts';
 import { upperFirst } from './datatypes/record.ts';
@@ -9,17 +12,20 @@ export type NamedResult = Exclude<RequestResult, 'ok' | 'declined'>;
 type Counts = Partial<Record<RequestResult, number | null>>;
 
 export const UNANSWERED = ['refused', 'timedOut'] as const;
-/** What can go wrong with a request, as a picture lists it. */
+/** The results that count as a problem, in the order in which views list them. */
 export const PROBLEMS = [...UNANSWERED, 'lost', 'atRisk', 'stale'] as const;
 
-/** "refused", or for a sum "refused or timed out". */
+/**
+ * Returns the name of one result ("refused"), or of several that are counted together ("refused or
+ * timed out").
+ */
 export const resultName = ({ outcomes }: OutcomeMessages, ...results: readonly NamedResult[]) =>
   list(
     results.map((result) => outcomes.result[result]),
     outcomes.or,
   );
 
-/** "48 refused", "6 timed out": each of `results` that occurred. */
+/** Returns a text such as "48 refused" or "6 timed out" for each of `results` that occurred. */
 export const resultCounts = (
   { outcomes }: OutcomeMessages,
   counts: Counts,
@@ -30,7 +36,10 @@ export const resultCounts = (
     return count ? outcomes.count[result]({ count }) : [];
   });
 
-/** The requests that availability counts against a window: by name, or as one sum if some went to a replica that was down. */
+/**
+ * Describes the unanswered requests that reduce availability in a time window. They are listed by
+ * result, or as one total if some were sent to a replica that was down.
+ */
 export function unansweredText(words: OutcomeMessages, outcomes: Omit<Outcomes, 'sides'>): string {
   const count = outcomes.availability.closed - outcomes.availability.answered;
   const results = UNANSWERED.filter((result) => outcomes[result] > 0);
@@ -39,11 +48,18 @@ export function unansweredText(words: OutcomeMessages, outcomes: Omit<Outcomes, 
     : `${formatted(count)} ${resultName(words, ...(results.length > 0 ? results : UNANSWERED))}`;
 }
 
-/** A count of lost writes is headed "lost", and its cells say how many more are at risk. */
+/**
+ * Returns the column heading for a count of `results`. A count that includes lost writes is headed
+ * just "lost", because its cells list the writes at risk separately.
+ */
 const headingOf = (words: OutcomeMessages, results: readonly NamedResult[]): string =>
   resultName(words, ...(results.includes('lost') ? (['lost'] as const) : results));
 
-/** A reading's value with the names of what it counts, from the values of `withResultParts`. Null if it has no such name. */
+/**
+ * Formats a metric that counts request results, with the name of each result. `values` must include
+ * the per-result parts that `withResultParts` adds. Returns null if the metric does not count named
+ * results.
+ */
 export function readingCounts(
   words: OutcomeMessages,
   readings: Readings,
@@ -57,7 +73,10 @@ export function readingCounts(
   return resultCounts(words, counts, results).join(', ') || `0 ${headingOf(words, results)}`;
 }
 
-/** Adds `reading.NAME` for each reading that counts results. A file's own wording stays. */
+/**
+ * Adds a default label, under the key `reading.NAME`, for each metric that counts request results.
+ * A label that the text already has is kept.
+ */
 export function withCountNames(
   words: OutcomeMessages,
   readings: Readings,

@@ -4,18 +4,21 @@ import { useActions, useApp, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 
 /**
- * Other views round a time to tenths of a second. The clock must round in the same way, or it would show "19 s" beside
- * their "20.0 s".
+ * Half of 0.1 s, in µs. It is added before the time is rounded down to seconds. Other views round
+ * to tenths of a second, so without it the clock could show "19 s" while they show "20.0 s".
  */
 const HALF_A_TENTH = 50_000;
 
-/** The moment on screen. */
+/** Shows the current simulated time in whole seconds. */
 export function Clock() {
   const time = useApp((state) => wholeSeconds(state.playhead + HALF_A_TENTH));
   return <div className="run-clock">{time}</div>;
 }
 
-/** Leads back to the present while the moment on screen is in the past. */
+/**
+ * Renders a button that jumps to the furthest time played. It is shown only after the user has
+ * rewound.
+ */
 export function ReturnToNow({ text }: { readonly text: TimeMessages }) {
   const { store } = useShell().app;
   const { seekAndPause } = useActions();
@@ -33,7 +36,7 @@ export function ReturnToNow({ text }: { readonly text: TimeMessages }) {
         aria-label={text.toNow}
         title={text.toNow}
         onClick={({ currentTarget }) => {
-          // This click unmounts the button, so the slider takes the focus.
+          // This click unmounts the button, so move the focus to the slider.
           currentTarget.parentElement?.querySelector<HTMLElement>('.time-line')?.focus();
           seekAndPause(store.getState().playedUntil);
         }}

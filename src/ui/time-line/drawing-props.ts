@@ -4,7 +4,7 @@ import type { TimeLineWording } from './wording.ts';
 
 export interface DrawingProps {
   readonly wording: TimeLineWording;
-  /** The run's measures at the furthest moment that has been played. */
+  /** The run's metrics at the furthest time that has been played. */
   readonly drawn: Metrics;
   readonly scale: TimelineScale;
 }

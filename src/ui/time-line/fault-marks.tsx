@@ -7,8 +7,9 @@ const SCISSORS =
 const BOLT = 'M12 4.5L7.5 11.5h7L10 17.5';
 
 /**
- * A bracket over each fault, with its name and, once it has ended, its totals. A label may reach to the next fault, and
- * shows only those of its parts that fit whole.
+ * Draws a bracket over each fault on the time line, labelled with the fault's name and, once it has
+ * ended, its totals. A label may extend up to the next fault. Parts of a label that do not fit are
+ * hidden entirely.
  */
 export function FaultMarks({
   wording,

@@ -16,11 +16,14 @@ import { stretchLabel } from './wording.ts';
 import type { TimeLineWording } from './wording.ts';
 
 const SIGNS: Partial<Record<Stretch['kind'], string>> = { refused: '×', agreed: '=' };
-/** A screen reader is told this many of a lane's latest stretches. */
+/**
+ * The number of a lane's latest stretches (periods with the same outcome) that are described to
+ * screen readers.
+ */
 const SPOKEN_STRETCHES = 6;
 /** The lane's size until it has been measured. */
 const ASSUMED_SIZE = { width: 800, fontSizePx: 14 };
-/** Requests or losses that are closer than this share a mark. */
+/** Requests or lost writes that are closer together than this share one mark. */
 const MARK_DISTANCE_EM = 2.5;
 const MARK_PADDING_EM = 0.5;
 
@@ -37,7 +40,10 @@ interface Mark extends Extent {
   readonly title: string;
 }
 
-/** The marks of lost writes and of the user's requests, each where it would stand if it were the only one. */
+/**
+ * Returns the marks for lost writes and for the user's requests, at their ideal positions. They may
+ * still overlap.
+ */
 function marksOf(
   wording: TimeLineWording,
   { losses, ownRequests }: LaneDrawing,
@@ -50,8 +56,8 @@ function marksOf(
     const right = pixelOf(at) + (endsThere ? -2 : width / 2);
     return { left: right - width, right };
   };
-  // Marks of single lost writes lie close together, so only one of them gets a word. The others show their
-  // counts, which then add up to the meter's.
+  // Marks for individual lost writes are often close together, so add the word "lost" to at most
+  // one of them. The others show only their counts, which add up to the meter's total.
   const onlyLabelled = losses.some(({ endsStretch }) => endsStretch) ? undefined : losses.at(-1);
   const lossMarks = losses.map((loss): Mark => {
     const { at, count, endsStretch } = loss;
@@ -82,7 +88,10 @@ function spokenText(wording: TimeLineWording, lane: SideLane, drawing: LaneDrawi
   return labels.lane({ side, stretches: spoken.join(', ') || labels.noRequests });
 }
 
-/** What the requests of one side got, from the start of the run. */
+/**
+ * Draws one lane of the time line: the outcomes of the requests on one side of a partition, since
+ * the start of the run.
+ */
 export function Lane({ wording, drawn, scale, lane }: DrawingProps & { readonly lane: SideLane }) {
   const element = useRef<HTMLDivElement>(null);
   const { width, fontSizePx } = useMeasured(element, widthAndFontSize, ASSUMED_SIZE);
@@ -104,7 +113,7 @@ export function Lane({ wording, drawn, scale, lane }: DrawingProps & { readonly 
       labelInsets: { left: free.left - extent.left, right: extent.right - free.right },
     };
   });
-  // Stretches that look alike need only one label.
+  // If several stretches have the same label, show it only on the stretch with the most room.
   const widestWith = (label: string) =>
     greatest(
       stretches.filter((stretch) => stretch.label === label),

@@ -1,8 +1,10 @@
 /**
- * Finds room on a lane for its marks and labels. All lengths are in pixels from the start of the lane.
+ * Positions the marks and labels on a lane (a row) of the time line. All lengths are in pixels from
+ * the start of the lane.
  *
- * A mark has a fixed width, but the time that a pixel stands for depends on the screen and on the run's length. Marks
- * that would overlap therefore move aside, in their order, and a stretch's label takes the room that is left.
+ * A mark has a fixed width, but the time per pixel depends on the screen and on the run's length,
+ * so marks can overlap. Overlapping marks are shifted without changing their order, and the label
+ * of a time interval gets the space that remains.
  */
 import { greatest } from 'd3-array';
 
@@ -13,14 +15,18 @@ export interface Extent {
 
 const GAP_PX = 1;
 
-/** Moves the extents until none overlaps another. They stay on the lane if it is long enough for all of them. */
+/**
+ * Shifts the marks until none overlaps another. They stay within the lane if it is long enough for
+ * all of them.
+ */
 export function separate<Mark extends Extent>(marks: readonly Mark[], laneWidth: number): Mark[] {
   const movedBy = (mark: Mark, distance: number): Mark => ({
     ...mark,
     left: mark.left + distance,
     right: mark.right + distance,
   });
-  // Marks move to the left first, so that none stands in the run's future.
+  // Shift marks to the left first, so that none appears later than the current time. Then shift
+  // those that fell off the start back to the right.
   let limit = laneWidth;
   const fromTheRight = marks
     .toSorted((earlier, later) => later.right - earlier.right)
@@ -37,7 +43,7 @@ export function separate<Mark extends Extent>(marks: readonly Mark[], laneWidth:
   });
 }
 
-/** The widest part of `extent` that no obstacle touches. */
+/** Returns the widest part of `extent` that no obstacle overlaps. */
 export function widestFreePart(extent: Extent, obstacles: readonly Extent[]): Extent {
   const parts: Extent[] = [];
   let start = extent.left;

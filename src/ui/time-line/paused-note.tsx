@@ -7,8 +7,9 @@ import { secondOf } from './stretches.ts';
 import { faultTotals } from './wording.ts';
 
 /**
- * Appears while the user has moved the playhead into the past. It gives the totals of the fault at that moment, and
- * offers to explain a request that went wrong in that second, from the pressed lane if that has one.
+ * Renders a note while the run is paused at an earlier time. The note shows the totals of the fault
+ * at that time, and offers to explain a request that went wrong in that second. It prefers a
+ * request from `pressedLane`, the row of the time line that the user clicked.
  */
 export function PausedNote(props: Omit<DrawingProps, 'scale'> & { readonly pressedLane: number }) {
   const { wording, drawn, pressedLane } = props;

@@ -1,18 +1,21 @@
 /**
- * Turns the seconds of one lane into what the time line draws: stretches of time with one outcome, and marks.
+ * Turns the per-second outcomes of one lane (a row of the time line) into what is drawn: stretches,
+ * which are periods with the same outcome, and marks for lost writes and the user's requests.
  *
- * Each second is classed by the worst outcome in it, and neighbouring seconds of one class form a stretch. Lag makes
- * only the odd answer stale, which would give a stripe for each. So two stretches with failures are joined, together with
- * the right answers between them, if they are closer than the eye can separate. The number of stretches therefore
- * depends on the line's resolution and not on the run's length.
+ * Each second is classified by its worst outcome, and adjacent seconds of the same class form a
+ * stretch. Replication lag makes occasional answers stale, and each would become a thin stripe. So
+ * two stretches with failures are joined, together with the correct answers between them, if they
+ * are too close to tell apart on screen. The number of stretches therefore depends on the time
+ * line's resolution, and not on the run's length.
  *
- * Every request is counted in exactly one stretch or lost-write mark, and a `right` stretch holds only right answers.
+ * Every request is counted in exactly one stretch or lost-write mark, and a `right` stretch
+ * contains only correct answers.
  */
 import { group as groupBy, sum } from 'd3-array';
 import { SECOND } from '../../engine/internal.ts';
 import type { ClientId, Micros, OutcomeCell, OutcomeSecond } from '../../engine/internal.ts';
 
-/** From the worst to the best. */
+/** The outcomes that a stretch can have, from worst to best. */
 const STRETCH_KINDS = ['stale', 'refused', 'agreed', 'right'] as const;
 export type StretchKind = (typeof STRETCH_KINDS)[number];
 type Counts = Readonly<Record<StretchKind, number>>;
@@ -20,12 +23,15 @@ type Counts = Readonly<Record<StretchKind, number>>;
 export interface Stretch {
   readonly from: Micros;
   readonly to: Micros;
-  /** This is the worst outcome of any request in the stretch. */
+  /** The worst outcome of any request in the stretch. */
   readonly kind: StretchKind;
   readonly counts: Counts;
-  /** The outcomes to draw, worst first. There are several if none of them has nearly all the requests. */
+  /**
+   * The outcomes to draw, worst first. There are several if the worst outcome does not account for
+   * nearly all requests.
+   */
   readonly parts: readonly StretchKind[];
-  /** False if all its anomalies are of other kinds than a stale read. */
+  /** True if at least one of the stretch's anomalies is a stale read. */
   readonly hasStaleRead: boolean;
   /** True if most of the unanswered requests were refused, and false if most timed out. */
   readonly isRefusal: boolean;
@@ -52,10 +58,15 @@ interface TimedCell extends OutcomeCell {
   readonly to: Micros;
 }
 
-/** An outcome that at least this share of a stretch's requests had is drawn alone. */
+/**
+ * If at least this share of a stretch's requests had the worst outcome, only that outcome is drawn.
+ */
 const NEARLY_ALL = 0.9;
 
-/** Stretches and marks that are closer than this are joined, on a line that is `span` long. */
+/**
+ * Returns the distance in time below which stretches and marks are joined, on a time line that
+ * covers `span`.
+ */
 export const resolutionOf = (span: Micros): Micros => Math.max(3 * SECOND, span / 25);
 
 export const secondOf = (time: Micros): Micros => time - (time % SECOND);
@@ -98,7 +109,7 @@ function groupsOf(
   const groups: Group[] = [];
   for (const cell of cells) {
     const [kind] = kindsIn(countsOf([cell]));
-    // A second that has only lost writes gets a mark instead.
+    // Skip a second that has only lost writes. It is shown as a mark instead.
     if (!kind) continue;
     const isNear = (group: Group): boolean => cell.from - endOf(group) < resolution;
     const joins = (group: Group): boolean => {
@@ -120,8 +131,9 @@ function groupsOf(
 }
 
 /**
- * Separates the long part of a group in which every request failed, with the second on either side in which that began and
- * ended. Otherwise one stale answer shortly before a cut would turn the whole cut into "some stale".
+ * Splits off a long period in which every request failed, together with the partly failed second at
+ * each end. Otherwise, one stale answer shortly before a partition would make the whole partition
+ * appear as "some stale".
  */
 function splitAtSolidPart(group: Group, edges: readonly Micros[], resolution: Micros): Group[] {
   const { kind, cells } = group;
@@ -141,7 +153,10 @@ function splitAtSolidPart(group: Group, edges: readonly Micros[], resolution: Mi
   return [group];
 }
 
-/** The first and the last second are left out of the shares, because the outcome changed in the middle of them. */
+/**
+ * Returns the outcomes to draw for a stretch, worst first. The first and last seconds are ignored
+ * when computing the shares, because the outcome changed during them.
+ */
 function partsOf(cells: readonly TimedCell[]): StretchKind[] {
   const hasInterior = cells.length > 2;
   const [worst] = kindsIn(countsOf(cells));
@@ -155,7 +170,8 @@ function stretchOf(group: Group, next: Group | undefined, resolution: Micros): S
   const { cells } = group;
   const counts = countsOf(cells);
   const refusals = sum(cells, (cell) => cell.refusals);
-  // A short time in which nobody asked leaves no hole.
+  // Extend the stretch to the next one if the gap is short, so that a pause in the requests leaves
+  // no hole.
   const isFollowed = next && startOf(next) - endOf(group) < resolution;
   return {
     from: startOf(group),
@@ -168,7 +184,10 @@ function stretchOf(group: Group, next: Group | undefined, resolution: Micros): S
   };
 }
 
-/** Gathers the cells that would share a mark, which stands in the middle of the first. */
+/**
+ * Groups the cells that are close enough to share a mark. The mark is placed at the middle of the
+ * group's first cell.
+ */
 function clustersOf(cells: readonly TimedCell[], resolution: Micros) {
   const clusters: { readonly at: Micros; readonly cells: TimedCell[] }[] = [];
   for (const cell of cells) {
@@ -182,7 +201,10 @@ function clustersOf(cells: readonly TimedCell[], resolution: Micros) {
 
 const lostIn = (cells: readonly TimedCell[]): number => sum(cells, ({ marks }) => marks.lost);
 
-/** A cut loses many writes, and a mark for each would hide the stretch's label. */
+/**
+ * Returns the marks for lost writes. All lost writes in a long stale stretch share one mark at its
+ * end, because a partition loses many writes, and separate marks would hide the stretch's label.
+ */
 function lossesOf(cells: readonly TimedCell[], stretches: readonly Stretch[], resolution: Micros) {
   const stale = stretches.filter(
     ({ parts, from, to }) => parts.join() === 'stale' && to - from >= resolution,
@@ -203,8 +225,9 @@ function lossesOf(cells: readonly TimedCell[], stretches: readonly Stretch[], re
 }
 
 /**
- * `edges` are the times at which a fault began or ended. `markDistance` is the time that a mark needs for itself, which
- * on a narrow screen is more than the resolution.
+ * Computes the stretches and marks of one lane. `edges` are the times at which a fault began or
+ * ended. `markDistance` is the width of a mark in simulated time, which can exceed `resolution` on
+ * a narrow screen.
  */
 export function drawLane(
   series: readonly OutcomeSecond[],

@@ -1,4 +1,7 @@
-/** The whole run on one line: what the requests of each side got, the faults, and the playhead, which can be dragged. */
+/**
+ * The time line of the whole run. It shows the faults, a draggable playhead, and a lane (a row)
+ * with the outcomes of the requests for each side of a partition.
+ */
 import { memo, useMemo, useState } from 'react';
 import type { PointerEvent } from 'react';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
@@ -20,15 +23,22 @@ import './time-line.css';
 
 export interface TimeLineProps {
   /**
+   * How the time line is used:
    * - `full`: the only time line on screen.
-   * - `run`: one of several compared runs. A pointer can seek on it, but it has no clock and the keyboard skips it.
-   * - `shared`: the control that moves all compared runs, or a system with meters of its own. It shows the faults, but no run's outcomes.
-   * - `picture`: it shows a run whose time a script controls. It ends at the playhead, and cannot be dragged.
+   * - `run`: the time line of one of several compared runs. A pointer can seek on it, but it has no
+   *   clock and the keyboard skips it.
+   * - `shared`: the slider that moves all compared runs, also used for a system with custom meters.
+   *   It shows the faults, but no outcomes.
+   * - `picture`: the time line of a run whose time a script controls. It ends at the playhead, and
+   *   cannot be dragged.
    */
   readonly variant?: 'full' | 'run' | 'shared' | 'picture';
 }
 
-/** It takes the width of its parent. Its height follows the size of its type, and not the number of lanes. */
+/**
+ * Renders the time line at the width of its parent. Its height depends on the font size, and not on
+ * the number of lanes.
+ */
 export function TimeLine({ variant = 'full' }: TimeLineProps) {
   const catalogues = useLazy(loadTimeLineCatalogues);
   const words = useMessages();
@@ -50,12 +60,14 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
   const { seekAndPause } = useActions();
   const span = useApp((state) => timelineSpan(state.playedUntil));
   const scale = useMemo(() => evenScale(span), [span]);
-  // A phone has no button that returns to the present, so a drag to the right ends there.
+  // A small screen has no button that returns to the latest time, so dragging to the right stops at
+  // that time instead.
   const isCompact = useBreakpoint('compact');
   const drawn = useDrawnRun(span, { keepsLater: variant !== 'picture', asksWorker: isControl });
-  // The timeline's panel has a slider of its own.
+  // The timeline panel has its own slider, so this slider is a duplicate while that panel is open.
   const isDuplicate = useApp(({ panel }) => panel === 'time') || variant === 'run';
-  // Null until the user has moved the playhead here, and -1 if no lane was pressed.
+  // The index of the lane that the user last clicked. It is null until the user has used this
+  // slider, and -1 if no lane was clicked.
   const [pressedLane, setPressedLane] = useState<number | null>(null);
   const notePressedLane = ({ currentTarget, target, clientY }: PointerEvent): void => {
     if (!(target as Element).closest('.time-line')) return;
@@ -64,7 +76,8 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
   };
   const hasLanes = variant !== 'shared';
   return (
-    // The handlers only watch the slider within.
+    // These handlers only observe events of the slider inside, so this element needs no role of its
+    // own.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
       className="run-line"

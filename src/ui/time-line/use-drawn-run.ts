@@ -6,19 +6,24 @@ import { metricsOf } from '../../worker/shared/metrics.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 
 /**
- * A playing run is drawn again after this share of the line's length. A longer run has more seconds to read, but is read
- * less often, so the cost of a frame stays the same.
+ * During playback, the time line is redrawn each time the run has advanced by this share of the
+ * line's length. A longer run takes more work to draw, but is drawn less often, so the average cost
+ * per frame stays the same.
  */
 const REDRAW_SHARE = 1 / 200;
 
-/** The measures of the run at the furthest moment that has been on screen, so that going back in time erases nothing. */
+/**
+ * Returns the run's metrics at the furthest time that has been on screen, so that rewinding erases
+ * nothing from the time line.
+ */
 function useFurthestShown(span: Micros, keepsLater: boolean): Metrics {
   const latest = useApp((state) => state.replayProgress?.metrics ?? metricsOf(state.summary));
   const run = useApp((state) => state.run);
   const scenario = useApp((state) => state.scenario);
   const isPlaying = useApp((state) => state.playing);
   const isSeeking = useApp((state) => state.isSeeking || state.seekStatus !== null);
-  // Until the seek that opens a run has ended, the summary may still be that of the run before it.
+  // `isOfRun` is false for metrics stored during the seek that opens a run, because they may still
+  // belong to the previous run.
   const [retained, retain] = useState({ run, scenario, metrics: latest, isOfRun: !isSeeking });
   const isRetainedValid =
     retained.isOfRun && retained.run === run && retained.scenario === scenario;
@@ -35,11 +40,14 @@ function useFurthestShown(span: Micros, keepsLater: boolean): Metrics {
 interface DrawingOptions {
   /** If false, the drawing ends at the playhead. */
   readonly keepsLater: boolean;
-  /** A run that opens in its past, as after a reload, has a later part that was never on screen. If true, it is measured. */
+  /**
+   * True to ask the worker for the metrics of a part that was played but never on screen. A run has
+   * such a part if it opens at an earlier time, for example after a reload.
+   */
   readonly asksWorker: boolean;
 }
 
-/** The measures that the time line draws. */
+/** Returns the metrics that the time line draws. */
 export function useDrawnRun(span: Micros, { keepsLater, asksWorker }: DrawingOptions): Metrics {
   const { requestTimeline } = useActions();
   const shown = useFurthestShown(span, keepsLater);

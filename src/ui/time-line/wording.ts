@@ -1,4 +1,7 @@
-/** The labels of the time line's stretches and marks. */
+/**
+ * Builds the labels of the time line: the names of its lanes (rows), the outcome of each period,
+ * and the totals of each fault.
+ */
 import { focusOf } from '../../app/run/focus.ts';
 import type { FaultBand, Language, SideLane } from '../../engine/internal.ts';
 import type { Subject } from '../text/datatypes/record.ts';
@@ -29,13 +32,16 @@ export async function loadTimeLineCatalogues(language: Language, subject?: Subje
 }
 
 /** The column of names has room for about this many letters. */
-const LONGEST_NAME = 13;
+const MAX_NAME_LENGTH = 13;
 
-/** A side whose name lists several places is called by the first of them, as in "Mumbai +1". */
+/**
+ * Returns a lane's name, shortened if it is too long. A name that lists several places is reduced
+ * to the first, as in "Mumbai +1".
+ */
 export function shortLaneName(wording: TimeLineWording, lane: SideLane): string {
   const { words, scenario } = wording;
   const name = laneName(wording, lane);
-  if (name.length <= LONGEST_NAME) return name;
+  if (name.length <= MAX_NAME_LENGTH) return name;
   const cityOf = cityIn(scenario);
   const hosts = scenario.hosts.filter(({ id }) => lane.sides[0]?.hosts.includes(id));
   const [first, ...others] = new Set(hosts.map(({ site }) => cityOf(site)));
@@ -45,7 +51,8 @@ export function shortLaneName(wording: TimeLineWording, lane: SideLane): string 
 export function stretchLabel({ labels, scenario }: TimeLineWording, stretch: Stretch): string {
   const { outcomes } = labels;
   const names: Record<StretchKind, string> = {
-    // Where no checker applies, an answer is not known to be right.
+    // Say "answered" instead of "right" if no checker applies, because the answers are then not
+    // known to be correct.
     right: focusOf(scenario).isRegister ? outcomes.right : outcomes.answered,
     agreed: outcomes.agreed,
     stale: stretch.hasStaleRead ? outcomes.stale : outcomes.wrong,
@@ -58,7 +65,10 @@ export function stretchLabel({ labels, scenario }: TimeLineWording, stretch: Str
   return labels.some({ outcome: names[worst] });
 }
 
-/** What happened to the requests during a fault that has ended, such as "South answered 0 %". Null if there were none. */
+/**
+ * Summarizes the requests during a fault that has ended, such as "South answered 0 %". Returns null
+ * if the fault is still active, or if there were no requests.
+ */
 export function faultTotals(
   wording: TimeLineWording,
   { window, totals }: FaultBand,
@@ -67,7 +77,8 @@ export function faultTotals(
   const { words, text, labels, scenario } = wording;
   const { availability, sides, anomalies, down } = totals;
   if (availability.closed + anomalies + down === 0) return null;
-  // Naming a side implies that the others were answered.
+  // Name a side only if it is the only one with poor availability, because naming it implies that
+  // the other sides were answered.
   const [side, another] = sides.filter((candidate) => availabilityGrade(candidate) === 'bad');
   const share =
     side && !another && sides.length > 1
@@ -76,7 +87,8 @@ export function faultTotals(
   const unanswered = availability.closed - availability.answered;
   const parts = [
     unanswered > 0 && down === 0 && share,
-    // Availability leaves out the requests to a replica that was down, but the lanes show them.
+    // Add the requests to a replica that was down. Availability does not count them, but the lanes
+    // show them.
     down > 0 && labels.totals.unanswered({ count: unanswered + down }),
     anomalies > 0 && labels.totals.wrong({ count: anomalies }),
   ].filter(Boolean);

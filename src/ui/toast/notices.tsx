@@ -31,8 +31,8 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
 ]);
 
 /**
- * True if the notice may close by itself. One with an action button stays open, unless the
- * bottom bar also offers the action.
+ * Returns true if the notice may close by itself. A notice with an action button stays open, unless
+ * the bottom bar also offers that action.
  */
 const canAutoDismiss = ({ action, key }: Notice): boolean =>
   (action === undefined || action === 'undo' || action === 'bring-back') && !PERSISTENT.has(key);
@@ -65,7 +65,7 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
   // Re-render when cuts, faults or the panel change, so that the toast moves clear of new labels and controls.
   useApp(useShallow(({ summary, panel }) => [summary.cutPositions, summary.faults, panel]));
   useLayoutEffect(() => {
-    // A toast that moved from under the pointer would lose the press on its button.
+    // Do not move the toast while it is hovered or focused, or a click could miss its button.
     if (place.current && !held) positionToast(place.current);
   });
   useEffect(() => {
@@ -77,7 +77,8 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
     <div
       ref={place}
       className="toast"
-      // A finger leaves before its click is dispatched, so a toast that moved at that moment would lose the tap.
+      // Ignore touch for hovering. A touch fires `pointerleave` before `click`, so the toast could
+      // move at that moment and miss the tap.
       onPointerEnter={({ pointerType }) => setOver(pointerType !== 'touch')}
       onPointerLeave={() => setOver(false)}
       onFocus={() => setFocused(true)}

@@ -1,13 +1,25 @@
+/**
+ * Moves a toast to a spot where it covers no controls, replicas or text. It tries positions in
+ * small vertical steps, at the centre and at both edges, and takes the first that covers nothing,
+ * or else the one that covers least.
+ */
+
 import { BREAKPOINTS } from '../kit/breakpoints.ts';
 
 const STEP = 8;
 const MARGIN = 4;
-/** Covering a control, a replica or a replica's row is this many times worse than covering as much text. */
+/**
+ * How many times worse it is to cover a control, a replica or a replica's row than to cover the
+ * same area of text.
+ */
 const CONTROL_WEIGHT = 1000;
 const CONTROLS =
   ':is(a[href], button, input, select, summary, .map-snip):not(.toast *, [inert] *, details:not([open]) > * *)';
 const REPLICAS = '.map-board-casing, .map-node, .map-junction, .mechanism-frame tbody :is(th, td)';
-/** A toast that finds no room wraps its text, and tries again. */
+/**
+ * The maximum widths to try, in order. If a toast fits nowhere, it is narrowed so that its text
+ * wraps.
+ */
 const WIDTHS = ['', '24rem', '17rem'];
 
 interface Box {
@@ -17,7 +29,9 @@ interface Box {
   readonly bottom: number;
 }
 
-/** Overlap of two boxes including a margin, in square pixels. */
+/**
+ * Returns the area in which two boxes overlap, including a margin around them, in square pixels.
+ */
 const overlap = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left) + 2 * MARGIN) *
   Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) + 2 * MARGIN);
@@ -54,7 +68,7 @@ export function toastOffset(
 
 const boxesOf = (selector: string): Box[] =>
   [...document.querySelectorAll(selector)]
-    .map((one) => one.getBoundingClientRect())
+    .map((element) => element.getBoundingClientRect())
     .filter(({ width }) => width > 1);
 
 export function positionToast(toast: HTMLElement): void {

@@ -34,7 +34,10 @@ export function useLazyNotice(notice: Notice | null): LazyText {
   return lent?.refused ?? (interventionText === null ? ofOpened : interventionText);
 }
 
-/** The offline copy has one language, so the notice that another could not be fetched says how to get it. */
+/**
+ * Returns the text for the notice that a language could not be fetched. The offline copy stores
+ * only one language, so the text says how to get the other.
+ */
 function useUnsavedLanguage(notice: Notice | null): LazyText {
   const wanted = notice?.key === 'notFetched' && notice.parameters['language'];
   const language = LANGUAGE_CHOICES.find(({ id }) => id === wanted)?.name;

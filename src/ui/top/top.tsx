@@ -24,7 +24,10 @@ export function SkipButton() {
   );
 }
 
-/** Presenter view has no header, so this shows the language picker and Skip button during the opening. */
+/**
+ * Shows the language picker and the Skip button during the guided introduction in presenter view,
+ * which has no header.
+ */
 export function Top() {
   const opening = useApp(inOpening);
   const isPresenterView = useScreen((state) => state.isPresenterView);
@@ -37,7 +40,10 @@ export function Top() {
   );
 }
 
-/** Language buttons on the map in the opening's first step. Shown only on phones, whose header has no room for them. */
+/**
+ * Renders language buttons in a corner of the map, during the first step of the guided
+ * introduction. They are shown only on phones, whose header has no room for them.
+ */
 export function LanguageCorner() {
   const first = useApp((state) => isRevealed(state, 'languages'));
   if (!first) return null;
@@ -48,7 +54,10 @@ export function LanguageCorner() {
   );
 }
 
-/** A `details` element placed by its stylesheet, because it must work before the script has loaded. */
+/**
+ * Renders the language menu. It is a `details` element that is positioned by CSS alone, because it
+ * must work before the script has loaded.
+ */
 export function LanguageMenu() {
   const words = useMessages();
   const [open, setOpen] = useState(false);

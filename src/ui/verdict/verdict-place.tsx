@@ -1,4 +1,7 @@
-/** Lazy-loads the box that shows the linearizability result. The opening's first steps do not need it. */
+/**
+ * Lazily loads the box that shows the linearizability result. The first steps of the guided
+ * introduction do not need it.
+ */
 import { useCallback } from 'react';
 import { lazyModule } from '../../app/lazy-module.ts';
 import { useApp, useShell } from '../kit/context.ts';
@@ -9,8 +12,8 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // Falsy until the linearizability result is needed. Then it is the opening's step id, so that a failed load is
-  // retried whenever the step changes.
+  // `wanted` is falsy until the linearizability result is needed. After that it is the id of the
+  // introduction's current step, so that a failed load is retried whenever the step changes.
   const wanted = useApp((state) => !isBeforeFirstPrompt(state) && layoutStepOf(state));
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.

@@ -61,7 +61,10 @@ function trackOf(verdict: EngineVerdict, answers: number): Track {
   return verdict === 'unknown' || answers === 0 ? 'unknown' : 'fits';
 }
 
-/** The number of replies checked, as a button that lists them. Renders nothing if there are none. */
+/**
+ * Renders the number of replies checked, as a button that lists them. Renders nothing if there are
+ * none.
+ */
 function Checked({ operations }: { readonly operations: readonly OperationRecord[] }) {
   const words = useMessages();
   const actions = useActions();

@@ -3,12 +3,16 @@ import { enterOverlay, leaveOverlay } from '../kit/back.ts';
 import { useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 
-/** Closes the grid of writes where it covers the map, as on a phone. The browser's Back closes it too. */
+/**
+ * Renders the button that closes the grid of writes on screens where the grid covers the map, such
+ * as a phone. The browser's Back button also closes the grid.
+ */
 export function CloseWrites() {
   const { app, words } = useShell();
   const { setShowWrites } = app.actions;
   useEffect(() => {
-    // In an embed, Back belongs to the host page.
+    // Do not add a history entry in an embedded app, where the Back button belongs to the host
+    // page.
     if (app.store.getState().embedded) return undefined;
     enterOverlay('writes', { close: () => setShowWrites(false) });
     return () => leaveOverlay('writes');

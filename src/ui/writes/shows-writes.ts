@@ -6,15 +6,22 @@ import { useApp, useScreen } from '../kit/context.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { useAcrossRuns } from '../compare/compared-apps.ts';
 
-/** True if the run has blocks, calls, a waiting room or a sum, which the map does not show. */
+/**
+ * Returns true if the run needs a special picture instead of the grid of writes, because it has a
+ * blockchain, multi-step payments, a waiting room, or a value that is a sum of writes.
+ */
 export const hasOwnMechanism = ({ scenario, summary }: State): boolean =>
   (summary.blockTree ?? summary.flows ?? scenario.waitingRoom) !== undefined ||
   focusOf(scenario).isSumOfWrites;
 
-/** True for a user's scenario that belongs to no system. It asks the run, because the system loads later. */
+/**
+ * Returns true for a user's scenario that belongs to no system (a model of a real service). It
+ * checks the run's scenario, because the system itself loads later.
+ */
 export const isPlainScenario = ({ run: { scenario } }: State): boolean =>
   typeof scenario !== 'string' && scenario.system === undefined;
 
+/** Returns true if the grid of each replica's writes is available for the run on screen. */
 export const showsWrites = (state: State): boolean =>
   (isPlayground(state.run) || isPlainScenario(state)) &&
   !(inOpening(state) || inLesson(state) || isRecording(state)) &&
@@ -23,11 +30,15 @@ export const showsWrites = (state: State): boolean =>
 
 export const hasManyHosts = ({ scenario }: State): boolean => scenario.hosts.length > 5;
 
-/** True if compared runs have no height for both map and writes, which then are two tabs. */
+/**
+ * Returns true if the map and the grid of writes are shown as two tabs, because the compared runs
+ * have no height for both.
+ */
 export function useWritesTab(): boolean {
   const isCompact = useBreakpoint('compact');
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
-  // Columns with different layouts still look alike.
+  // Check all compared runs, so that their columns use the same arrangement even if their numbers
+  // of hosts differ.
   const isTall = useAcrossRuns((apps) => apps.some(({ store }) => hasManyHosts(store.getState())));
   return useApp(
     (state) =>

@@ -6,7 +6,10 @@ import { LazyMechanism } from '../mechanism/lazy-mechanism.tsx';
 const BY_WRITE: Mechanism = { view: 'log', by: 'write' };
 const FORK: Mechanism = { view: 'values' };
 
-/** The writes of every replica. Under AP without traffic there are too few for a grid, and the fork says more. */
+/**
+ * Shows every replica's writes as a grid. In AP mode without background traffic there are too few
+ * writes for a grid, so it shows how the replicas' values diverge instead.
+ */
 export function Writes() {
   const isFork = useApp((state) => {
     const mode = currentMode(state);
@@ -17,7 +20,8 @@ export function Writes() {
       !state.scenario.clients.some(({ workload }) => workload)
     );
   });
-  // The fork's sentences do not fit in a projector's type.
+  // Presenter view always uses the grid, because the sentences of the values view do not fit in its
+  // large font.
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
   return <LazyMechanism mechanism={isFork && !isPresenterView ? FORK : BY_WRITE} />;
 }

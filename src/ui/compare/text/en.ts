@@ -21,7 +21,9 @@ function differOf({
     seeds && 'the seeds',
   ];
   const differences = what.filter((difference) => difference !== false);
-  return differences.length === 0 ? 'So far all are alike.' : `Only ${list(differences, 'and')} differ.`;
+  return differences.length === 0
+    ? 'So far all are alike.'
+    : `Only ${list(differences, 'and')} differ.`;
 }
 
 interface Payers {

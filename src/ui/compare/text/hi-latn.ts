@@ -8,7 +8,9 @@ import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
   const what = [systems && 'system', interventions && 'interventions', seeds && 'seed'];
   const differences = what.filter((difference) => difference !== false);
-  return differences.length === 0 ? 'Abhi sab ek jaise hain.' : `Fark sirf yeh hai: ${differences.join(', ')}.`;
+  return differences.length === 0
+    ? 'Abhi sab ek jaise hain.'
+    : `Fark sirf yeh hai: ${differences.join(', ')}.`;
 }
 
 const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({

@@ -125,7 +125,9 @@ export function placeColumns(
     const written = columns.flatMap((column): Slot[] => {
       const { id, skipped, marks } = column;
       const slot = { ...blank, id, column, marks, width: widths.get(id)! };
-      return skipped > 0 ? [{ ...blank, id: `gap ${id}`, skipped, width: GAP_WIDTH }, slot] : [slot];
+      return skipped > 0
+        ? [{ ...blank, id: `gap ${id}`, skipped, width: GAP_WIDTH }, slot]
+        : [slot];
     });
     const used = written.reduce((sum, { width }) => sum + width, 0);
     const ranks = columns.map(({ rank }) => rank);
@@ -136,7 +138,9 @@ export function placeColumns(
     }
     // Always keep at least one empty column, so that a fault or repair after the last write can be
     // marked.
-    const length = Math.floor(Math.min(capacity + 1.5, availableWidth / WRITE_WIDTH) - used / WRITE_WIDTH);
+    const length = Math.floor(
+      Math.min(capacity + 1.5, availableWidth / WRITE_WIDTH) - used / WRITE_WIDTH,
+    );
     const free = Array.from({ length: Math.max(1, length) }, (_, at) => ({
       ...blank,
       id: `free ${at}`,

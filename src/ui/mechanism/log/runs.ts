@@ -55,7 +55,10 @@ export function placeRuns(
   const needOf = ({ cells }: LogColumn, number: number, isWide: boolean) =>
     Math.max(0, ...cells.map((cell) => (cell ? widthOf(cell, number, isWide) : 0)));
   let total = 0;
-  const placed = given.map((column) => ({ ...column, before: (total += column.count) - column.count }));
+  const placed = given.map((column) => ({
+    ...column,
+    before: (total += column.count) - column.count,
+  }));
   const isShort = total <= SHORT_LOG;
   const boxes = sum(given.map((column, at) => needOf(column, at + 1, false)));
   const hasRuns = !isShort && (total > given.length || boxes > availableWidth);

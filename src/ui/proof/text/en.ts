@@ -38,7 +38,10 @@ export interface MissedWriteParams {
   readonly reader: string;
 }
 
-/** The balance that a client was told, and what one wallet would have held. */
+/**
+ * The balance that a client received, and the balance that a single, unreplicated wallet would have
+ * had.
+ */
 interface WrongBalanceParams {
   readonly clientName: string;
   readonly balance: number;
@@ -74,7 +77,10 @@ const proofMessages = (nouns: ValueNounsEn) => ({
       `${plural(p.pendingCount, `${nouns.changeSingular} is`, `${nouns.changePlural} are`)} pending, and may yet find a place in it.`,
     none: 'Nobody has had an answer yet, so there is nothing to check.',
   },
-  /** Messages for the checks on CRDT data. `n` is the number of times that a check was applied. */
+  /**
+   * Messages for the checks on CRDT data. `checkCount` is the number of times that a check was
+   * applied.
+   */
   merged: {
     lead: 'This data is a CRDT, data that merges, so linearizability is not checked. Each replica answers from the writes it has received, and they merge later.',
     alike: (p: { checkCount: number }) =>
@@ -95,7 +101,9 @@ const proofMessages = (nouns: ValueNounsEn) => ({
       `Each replica sold from its own view; merged, the stock stood at −${count(p.oversoldAmount)}.`,
     unaware: 'Each replica sells from its own view, and none knows of this yet.',
   },
-  /** Phrases for list and text edits. `what` is the item or text, such as milk or “Hello”. */
+  /**
+   * Phrases for list and text edits. `editedContent` is the item or text, such as milk or “Hello”.
+   */
   acts: {
     add: {
       to: (p: { editedContent: string }) => `add ${p.editedContent}`,
@@ -124,7 +132,10 @@ const proofMessages = (nouns: ValueNounsEn) => ({
             `Who lost the ${nouns.formatAmount(p.amount)}? ${p.clientName}: it went in, and the wallet does not have it.`,
         }
       : null,
-  /** Explains how one balance became two, during a partition and after it, and labels the picture. */
+  /**
+   * The text that explains how one balance diverged into two, during and after a partition, and the
+   * labels for the picture of it.
+   */
   overwrite:
     nouns === money
       ? {
@@ -169,7 +180,10 @@ const proofMessages = (nouns: ValueNounsEn) => ({
               : `${rupees(p.balance)}, as if ${p.clientName} had never paid ${rupees(p.amount)}`,
         }
       : null,
-  /** The headline for an update that started from a value without an earlier, confirmed write. */
+  /**
+   * The headline for an update that started from a value that was missing an earlier, confirmed
+   * write.
+   */
   staleUpdate: (p: MissedWriteParams & { operationKind: Change; valueShown: number }) =>
     `${p.reader}’s ${nouns.nouns[p.operationKind]} started from ${nouns.formatAmount(p.valueShown)}, which leaves out ${nouns.changeByAuthor(p)}, already confirmed.`,
   picture: 'Who did what, in the order of time',
@@ -230,7 +244,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
   },
   cause: {
     label: 'Cause',
-    /** The replication message was dropped on a cut link. */
+    /** Explains a write whose replication message was dropped on a cut link. */
     died: (p: MissedWriteParams & { fibre: string; place: string }) =>
       `The message about ${nouns.changeByAuthor(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Explains a write that was never sent to a replica, because a partition had already been detected. */
@@ -238,7 +252,10 @@ const proofMessages = (nouns: ValueNounsEn) => ({
       p: MissedWriteParams & { fibres: readonly string[]; sourceReplica: string; place: string },
     ) =>
       `${cablesCut(p.fibres)}, causing a network partition: ${p.sourceReplica} could not replicate ${nouns.changeByAuthor(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
-    /** Traffic from one host to another was blocked, but no link was cut. */
+    /**
+     * Explains a write that was missed because traffic from one host to another was blocked,
+     * although no link was cut.
+     */
     closed: (p: MissedWriteParams & { sender: string; receiver: string }) =>
       `${p.receiver} could not hear ${p.sender}, so the replica that answered ${p.reader} did not know of ${nouns.changeByAuthor(p)}.`,
     apart: (p: MissedWriteParams) =>
@@ -247,7 +264,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
       `Replication lag, not a partition: the message about ${nouns.changeByAuthor(p)} had not yet reached the replica in ${p.place}, which answered ${p.reader} without it.`,
     localSerial: (p: MissedWriteParams) =>
       `LOCAL_SERIAL, not a partition: each region runs its own Paxos. The one that answered ${p.reader} never asked the region that agreed on ${nouns.changeByAuthor(p)}. SERIAL would have.`,
-    /** Two overlapping updates started from the same version. */
+    /** Explains a race in which two overlapping updates started from the same version. */
     concurrent: (p: MissedWriteParams) =>
       `A race, not a partition: ${p.clientName} and ${p.reader} read the same value at the same time, and each wrote a result based on it. A quorum is not a lock: preventing this takes a conditional write or consensus.`,
     raced: (p: MissedWriteParams) =>

@@ -1,6 +1,9 @@
 import { count, list, plural } from '../../text/format.ts';
 
-/** As in "Mumbai and Bengaluru", "Other racks" and "All cities". */
+/**
+ * Matches the name of a partition side that takes a plural verb, such as "Mumbai and Bengaluru",
+ * "Other racks" or "All cities".
+ */
 const PLURAL_SIDE = / and | (racks|cities)$/;
 
 export const en = {

@@ -4,7 +4,7 @@ export const en = {
   done: 'Done',
   next: 'Up next',
   start: 'Start here',
-  /** The words in the cards’ pictures. */
+  /** The labels inside the illustrations on the gallery's cards. */
   pictures: {
     dadar: 'Dadar',
     borivali: 'Borivali',

@@ -33,7 +33,10 @@ export const en = {
     postedAt: (p: { batchTime: number }) => `Paid with the batch at ${moment(p.batchTime)}.`,
     seek: 'Go to this moment',
     show: (p: { key: string }) => `Show ${p.key} on the map`,
-    /** The button that reveals `moreCount` more items, out of the `of` items still hidden. */
+    /**
+     * The button that reveals `moreCount` more items, out of the `hiddenCount` items that are still
+     * hidden.
+     */
     more: (p: { moreCount: number; hiddenCount: number }) =>
       p.moreCount === p.hiddenCount
         ? `Show ${count(p.moreCount)} more`

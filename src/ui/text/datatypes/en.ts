@@ -101,14 +101,17 @@ const other =
     };
   };
 
-/** A board takes any change as its new value. */
+/**
+ * Builds the nouns for a display board, such as a departure board, where every kind of change is an
+ * announcement of a new value.
+ */
 const announced = (sum: ValueNouns['formatAmount']) =>
   other(sum, ['announcement', 'announcements', 'board', 'Announce'], {
     pay: ANNOUNCE,
     add: ANNOUNCE,
     write: ANNOUNCE,
   });
-const of = (one: string, many: string) => (n: number) => plural(n, one, many);
+const of = (singular: string, many: string) => (n: number) => plural(n, singular, many);
 
 const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsEn>> = {
   rupees: () => money,

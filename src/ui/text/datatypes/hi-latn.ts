@@ -65,7 +65,7 @@ const other =
 
 const announced = (sum: ValueNouns['formatAmount']) =>
   other(sum, ['announcement', 'board', 'board']);
-const of = (one: string) => (n: number) => plural(n, one);
+const of = (noun: string) => (n: number) => plural(n, noun);
 
 const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsHi>> = {
   rupees: () => money,

@@ -15,8 +15,9 @@ export type ValueKind =
   | 'text';
 
 /**
- * A system's own words for one kind of its data. `#` stands for the number, and `one|other` gives the singular and the
- * plural. Three or more forms name the values from 0 up, and the last also stands for all others.
+ * A system's own words for one kind of data, as templates. In a template, `#` is replaced by the
+ * number, and `|` separates forms. Two forms are the singular and the plural. Three or more forms
+ * are names for the values 0, 1, 2 and so on, and the last form is also used for any other value.
  */
 export type TermTemplates = Readonly<
   Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>> & {
@@ -25,7 +26,7 @@ export type TermTemplates = Readonly<
   }
 >;
 
-/** What a text is about: a kind of value, with a system's own words for it if it has any. */
+/** The kind of value that a text describes, optionally with a system's own words for it. */
 export type Subject = ValueKind | (TermTemplates & { readonly kind: ValueKind });
 
 /** A `T` for each kind of write that a client can request. */
@@ -43,5 +44,8 @@ export interface ValueNouns {
 
 export const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** A score is one number, whose last digit is the second team's goals: 21 is 2–1. */
+/**
+ * Formats a match score that is stored as one number. The last digit is the second team's goals, so
+ * 21 means 2–1.
+ */
 export const scoreText = (n: number): string => `${Math.trunc(n / 10)}–${Math.abs(n % 10)}`;

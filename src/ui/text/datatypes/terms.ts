@@ -12,7 +12,8 @@ const counted =
 
 export function termsOf({ value, write, read, noun, format }: TermTemplates) {
   const mapLabel = value ? counted(value, format) : undefined;
-  // Where values have names, their numbers mean nothing to the user.
+  // If the values have names, show the name on the write button too, because the number would mean
+  // nothing to the user.
   const amount = value && value.split('|').length > 2 ? mapLabel : count;
   return {
     ...(mapLabel && { mapLabel }),

@@ -76,7 +76,10 @@ export const en = {
     keysBelowZero: (n: number, areWallets: boolean) =>
       `${areWallets ? plural(n, 'wallet', 'wallets') : count(n)} below zero`,
     lacks: (amount: string) => `${amount} missing`,
-    /** A request that is retried can be refused several times, so this is more than a table's count of requests. */
+    /**
+     * The number of refused attempts. A retried request can be refused several times, so this can
+     * exceed the number of refused requests in a table.
+     */
     refused: (n: number) => `${plural(n, 'try', 'tries')} refused`,
     notDebited: (amount: number) => `${rupees(amount)} not debited`,
     overdue: (n: number) => `${plural(n, 'call', 'calls')} unanswered`,

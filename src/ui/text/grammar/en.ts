@@ -20,11 +20,16 @@ export interface QuorumShare {
   readonly where: Where;
 }
 
-/** Appends the required location to a replica count, e.g. "2 in its own region". Pass `each` for a per-region count. */
-export function ofReplicas(replicaCount: string, where: Where, each?: 'each'): string {
+/**
+ * Appends the required location to a replica count, e.g. "2 in its own region". Pass `'each'` if
+ * the count is per region.
+ */
+export function ofReplicas(replicaCount: string, where: Where, perRegion?: 'each'): string {
   if (where === 'anywhere') return replicaCount;
   if (where === 'own-region') return `${replicaCount} in its own region`;
-  return each ? `${replicaCount} in every region` : `${replicaCount}, a majority in every region`;
+  return perRegion
+    ? `${replicaCount} in every region`
+    : `${replicaCount}, a majority in every region`;
 }
 
 const SHORT_WHERE = { anywhere: '', 'own-region': ' locally', 'every-region': ' in each' } as const;

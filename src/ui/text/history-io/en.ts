@@ -160,7 +160,10 @@ export const en = {
     /** `consistencyModel` is the consistency property that was checked, such as "linearizable". */
     ok: (p: { consistencyModel: string }) =>
       `${p.consistencyModel}: one order explains every answer.`,
-    /** `at` names the event at which the history became invalid, with its line if it has one. */
+    /**
+     * `violationPosition` names the event at which the history became invalid, with its line number
+     * if it has one.
+     */
     violated: (p: { consistencyModel: string; violationPosition: string }) =>
       `not ${p.consistencyModel}: a violation at ${p.violationPosition}.`,
     promised: {
@@ -225,7 +228,7 @@ export const en = {
       undecided:
         'undecided, which is not a pass. Some values were written more than once, so a read does not tell which write it saw.',
     },
-    /** `value` is already formatted in history notation. */
+    /** `initialValue` is already formatted in history notation. */
     assumed: (p: { initialValue: string }) =>
       `The file gives no initial value; it was taken to be ${p.initialValue}.`,
     /** Transaction anomalies, keyed by their names in Jepsen’s Elle. */
@@ -293,14 +296,14 @@ export const en = {
       `${p.ok} ok, ${p.violated} violated, ${p.unknown} undecided or not checked, ${p.unreadable} unreadable`,
   },
   operation: {
-    /** `what` is the operation in history notation, e.g. read x → 3. */
+    /** Describes one operation of a proof, which is given in history notation, e.g. read x → 3. */
     is: (p: {
       operationLabel: string;
       description: string;
       process: string;
       startEvent: string;
       endEvent: string | null;
-      /** The file's own times in brackets, or empty. */
+      /** The operation's times as given in the file, in brackets, or '' if the file has none. */
       times: string;
     }) =>
       `${p.operationLabel} is ${p.description} by process ${p.process}, ${p.endEvent === null ? `from event ${p.startEvent} on` : `events ${p.startEvent} to ${p.endEvent}`}${p.times}.`,
@@ -340,7 +343,10 @@ export const en = {
     },
     replaced: (p: { earlierOperation: string; laterOperation: string; writer: string }) =>
       `${p.earlierOperation} still saw what ${p.writer} had written before ${p.laterOperation} replaced it`,
-    /** Says that operation `reader` should have seen the write `from`, but read the value written by `to`. */
+    /**
+     * Says that the operation `reader` should have seen the write `earlierOperation`, but read the
+     * value written by `laterOperation`.
+     */
     missed: (p: { earlierOperation: string; laterOperation: string; reader: string }) =>
       `${p.reader} had to see ${p.earlierOperation} and still read what ${p.laterOperation} had written`,
     flaws: {

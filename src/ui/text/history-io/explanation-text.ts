@@ -11,7 +11,10 @@ export interface ExplainedOperationLike {
   readonly type: 'ok' | 'fail' | 'info';
   /** Indexes of the invoke and completion events (`end` is Infinity if unknown). Null if the history is untimed. */
   readonly at: { readonly call: number; readonly end: number } | null;
-  /** The same events by the file's own numbers and times, where it has them. */
+  /**
+   * The invoke and completion events with the numbers and times that the imported file gives them,
+   * if it has any.
+   */
   readonly inFile?: Readonly<
     Record<'call' | 'end', { readonly event: number | null; readonly time: string | number | null }>
   >;
@@ -40,15 +43,19 @@ export interface ExplanationLike {
   } | null;
   /** The kind of anomaly, if a read returned something that no ordering of the operations can explain. */
   readonly flaw: keyof RecordMessages['explanation']['flaws'] | null;
-  /** Index of the operation with the invalid result. `fine` lists the results that would have been valid. */
+  /**
+   * The index of the operation with the invalid result. `validResults` lists the results that would
+   * have been valid.
+   */
   readonly offendingIndex: number;
   readonly validResults: readonly unknown[];
   /** The value that the anomaly `flaw` is about, such as a list element or a total. */
   readonly value?: unknown;
-  /** Set if the proof is about these elements of a set alone. */
+  /** The elements of a set that the proof is restricted to, if it concerns only some of them. */
   readonly elements?: readonly unknown[];
 }
 
+/** Returns the label of the operation at index `at` in a proof: A to Z, then A1, B1 and so on. */
 export function letter(at: number): string {
   const name = String.fromCharCode(65 + (at % 26));
   return at < 26 ? name : `${name}${Math.floor(at / 26)}`;
@@ -88,7 +95,10 @@ export function operationSentences(
   });
 }
 
-/** The numbers of an operation's call and end, each null if the file does not have that event. */
+/**
+ * Returns the event numbers of an operation's invocation and completion. A number is null if the
+ * file does not have that event.
+ */
 export function eventsOf({ at, inFile }: ExplainedOperationLike) {
   if (inFile) return [inFile.call.event, inFile.end.event] as const;
   return at && ([at.call, at.end === Infinity ? null : at.end] as const);
@@ -96,7 +106,10 @@ export function eventsOf({ at, inFile }: ExplainedOperationLike) {
 
 const MOST_RESULTS = 4;
 
-/** A few valid results, first those that the proof's other operations wrote, and how many more there are. */
+/**
+ * Lists a few of the results that would have been valid, and says how many more there are. Values
+ * that the proof's other operations wrote come first.
+ */
 function resultsText({ explanation: say }: RecordMessages, result: ExplanationLike): string {
   const all = result.validResults.map(notation);
   if (all.length <= MOST_RESULTS) return list(all, say.or);
@@ -184,13 +197,16 @@ export function operationNotation(
   return `${text} (${type === 'fail' ? words.operation.refused : words.operation.unanswered})`;
 }
 
-/** A long set, by its size and the `elements` that matter: `16 elements, without 1075`. */
+/**
+ * Summarizes a large set by its size and by which of `elements` it contains, e.g. `16 elements,
+ * without 1075`.
+ */
 function setText(words: RecordMessages, set: readonly unknown[], elements: readonly unknown[]) {
   const held = new Set(set.map(notation));
   const listOf = (isHeld: boolean): string =>
     elements
       .map(notation)
-      .filter((one) => held.has(one) === isHeld)
+      .filter((element) => held.has(element) === isHeld)
       .join(', ');
   return words.operation.set({
     size: String(set.length),

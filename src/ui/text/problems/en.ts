@@ -281,10 +281,13 @@ export const en = {
     `This run opens only up to the limit: ${p.interventions} faults and requests, or ${p.minutes} minutes.`,
   address: (p: { name: string }) =>
     `The address asks for “${p.name}”, which does not exist here. Check that it was copied whole.`,
-  /** The notice about skipped requests. `clientName` and `at` describe the first of them. */
+  /** The notice about skipped requests. `clientName` and `time` describe the first of them. */
   skipped: (p: { requestCount: number; clientName: string; time: string }) =>
     `${p.requestCount === 1 ? '1 request was skipped:' : `${p.requestCount} requests were skipped. The first:`} ${p.clientName}, at ${p.time}. A client waits for one answer at a time, so send requests later, or from other clients.`,
-  /** Why an intervention did nothing or went wrong. `kind` is spelled as in a file. */
+  /**
+   * Explanations of why an intervention did nothing or went wrong. `interventionKind` is spelled as
+   * in a run file.
+   */
   interventions: {
     'already-so': (p: { interventionKind: string; time: string }) =>
       `“${p.interventionKind}” at ${p.time} has no effect: what it asks for is already the case.`,
@@ -312,7 +315,10 @@ export const en = {
   newerEngine: {
     made: 'Made with a newer engine.',
     same: 'Here it runs exactly as it did.',
-    /** Each is the first violation's time in microseconds, or null if there is none. */
+    /**
+     * Compares a replay with the original run. Each parameter is the time of the first violation in
+     * microseconds, or null if there is none.
+     */
     replayed: (p: { violationAt: number | null; originalViolationAt: number | null }) =>
       `Replayed here: ${p.violationAt === null ? 'no violation' : `first violation at ${moment(p.violationAt)}`}` +
       (p.violationAt === null && p.originalViolationAt === null

@@ -1,6 +1,9 @@
-/** What is wrong with a history in the notation of textbooks. The whiteboard and the checker both use these sentences. */
+/**
+ * Error messages for a history that is written in textbook notation. The whiteboard and the history
+ * checker both use them.
+ */
 export interface Found {
-  /** The text at the place of the problem. */
+  /** The text at the position where the problem was found. */
   readonly found: string;
   readonly limit: number;
 }

@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
 }
 
 /** While paused, a comparison with another branch is shown only if its time is this close to the playhead. */
-const NEAR: Micros = 500_000;
+const MAX_COMPARISON_LAG: Micros = 500_000;
 
 function OtherNumbers({
   layout,
@@ -36,7 +36,7 @@ function OtherNumbers({
       // always show it, because it will soon be refreshed.
       const isCurrent =
         comparison !== null &&
-        (state.playing || Math.abs(state.playhead - comparison.time) <= NEAR);
+        (state.playing || Math.abs(state.playhead - comparison.time) <= MAX_COMPARISON_LAG);
       return [state.scenario, comparison, isCurrent] as const;
     }),
   );

@@ -21,7 +21,10 @@ export interface TimelineScale {
   readonly columnEdges: readonly Micros[];
 }
 
-/** The timeline's duration: the shortest of `SPANS` that leaves room after `playedUntil`, the furthest time played. */
+/**
+ * Returns the timeline's duration: the shortest of `SPANS` that leaves room after `playedUntil`,
+ * the furthest time played.
+ */
 export const timelineSpan = (playedUntil: Micros): Micros =>
   SPANS.find((span) => playedUntil <= span * FARTHEST) ?? Math.max(playedUntil, SPANS.at(-1)!);
 
@@ -37,14 +40,19 @@ export function evenScale(span: Micros): TimelineScale {
   return { span, x, timeAtX, ticks, collapsedGaps: [], columnEdges: edgesOf(timeAtX) };
 }
 
-/** Time (µs) before and after each intervention that the timeline never collapses. It is enough to show a reply. */
-const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
+/** The time before each intervention that the timeline never collapses. */
+const MARGIN_BEFORE: Micros = 200_000;
+/** The time after each intervention that the timeline never collapses. It is enough to show a reply. */
+const MARGIN_AFTER: Micros = 800_000;
 /** On the timeline, any idle period longer than this is drawn as if it lasted only this long. */
-const QUIET: Micros = 600_000;
+const COLLAPSED_GAP: Micros = 600_000;
 /** Width reserved for a tick label, in percent. */
-const LABEL = 14;
+const LABEL_WIDTH = 14;
 
-/** `width` is the part of the axis that it takes, in µs: less than its duration if it is collapsed. */
+/**
+ * A time interval on the axis. `width` is the space that it takes, in µs, which is less than its
+ * duration if it is collapsed.
+ */
 interface AxisStretch {
   readonly from: Micros;
   readonly to: Micros;
@@ -61,10 +69,10 @@ function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStr
     edge = Math.max(edge, to);
   };
   for (const at of moments.toSorted((a, b) => a - b)) {
-    add(Math.min(span, at - BEFORE!), QUIET);
-    add(Math.min(span, at + AFTER!), Infinity);
+    add(Math.min(span, at - MARGIN_BEFORE), COLLAPSED_GAP);
+    add(Math.min(span, at + MARGIN_AFTER), Infinity);
   }
-  add(span, QUIET);
+  add(span, COLLAPSED_GAP);
   return found;
 }
 
@@ -79,23 +87,25 @@ export function foldedScale(span: Micros, moments: readonly Micros[]): TimelineS
     return { from, to, x1, x2: edge, isFolded: width < to - from };
   });
   const x = (at: Micros): number => {
-    const { from, to, x1, x2 } = placed.find((one) => at <= one.to) ?? placed.at(-1)!;
+    const { from, to, x1, x2 } = placed.find((stretch) => at <= stretch.to) ?? placed.at(-1)!;
     return within(x1 + ((at - from) * (x2 - x1)) / (to - from));
   };
   const timeAtX = (place: number): Micros => {
-    const { from, to, x1, x2 } = placed.find((one) => place <= one.x2) ?? placed.at(-1)!;
+    const { from, to, x1, x2 } = placed.find((stretch) => place <= stretch.x2) ?? placed.at(-1)!;
     return Math.round(from + Math.min(1, Math.max(0, (place - x1) / (x2 - x1))) * (to - from));
   };
-  const step = TICK_STEPS.find((one) => (100 * one) / totalWidth >= LABEL) ?? TICK_STEPS.at(-1)!;
+  const step =
+    TICK_STEPS.find((candidate) => (100 * candidate) / totalWidth >= LABEL_WIDTH) ??
+    TICK_STEPS.at(-1)!;
   const ticks: { x: number; time: Micros }[] = [];
   const mark = (time: Micros): void => {
-    const isClear = x(time) - (ticks.at(-1)?.x ?? -LABEL / 2) >= LABEL;
-    if (isClear && x(time) <= 100 - LABEL / 2) ticks.push({ x: x(time), time });
+    const isClear = x(time) - (ticks.at(-1)?.x ?? -LABEL_WIDTH / 2) >= LABEL_WIDTH;
+    if (isClear && x(time) <= 100 - LABEL_WIDTH / 2) ticks.push({ x: x(time), time });
   };
   for (const { from, to } of placed.filter(({ isFolded }) => !isFolded)) {
     const marked = ticks.length;
     for (let at = Math.ceil(from / step) * step; at <= to; at += step) mark(at);
-    // A stretch without a round time gets a tick at its start.
+    // If the interval contains no round time, put a tick at its start.
     if (ticks.length === marked) mark(from);
   }
   const collapsedGaps = placed.filter(({ isFolded }) => isFolded);

@@ -14,7 +14,7 @@ type SliderScale = Pick<TimelineScale, 'span' | 'x' | 'timeAtX' | 'collapsedGaps
 const FINE: Micros = 100_000;
 const COARSE: Micros = 1_000_000;
 /** A touch that moves fewer pixels than this counts as a tap. */
-const TAP = 8;
+const MAX_TAP_MOVE_PX = 8;
 
 function seekTarget(key: string, at: Micros, playedUntil: Micros): Micros | undefined {
   const known: Readonly<Record<string, Micros>> = {
@@ -31,11 +31,12 @@ function seekTarget(key: string, at: Micros, playedUntil: Micros): Micros | unde
 }
 
 /** Interval between thumb updates during playback, in ms. */
-const STEP = 125;
+const THUMB_UPDATE_MS = 125;
 
 /**
- * Keeps the slider's thumb at the playhead. During playback it moves in steps of a few pixels: without a GPU, a frame in
- * which it moves redraws everything between it and the map.
+ * Keeps the slider's thumb at the playhead. During playback the thumb is updated only a few times a
+ * second. Without a GPU, every frame in which it moves repaints the whole area between the thumb
+ * and the map.
  */
 function useThumb(
   line: RefObject<HTMLElement | null>,
@@ -64,7 +65,7 @@ function useThumb(
       timer ??= setTimeout(() => {
         timer = undefined;
         now();
-      }, STEP);
+      }, THUMB_UPDATE_MS);
     });
     return () => {
       stopFollowing();
@@ -74,7 +75,10 @@ function useThumb(
   return thumb;
 }
 
-/** Seeks while a pointer is held. With `onTap`, a touch must first move sideways. */
+/**
+ * Seeks while the pointer is held down on the slider. If `onTap` is given, a touch starts seeking
+ * only after it has moved sideways.
+ */
 function useDrag(
   timeAt: (event: PointerEvent) => Micros,
   onTap: ((time: Micros) => void) | undefined,
@@ -94,8 +98,8 @@ function useDrag(
     if (down.current !== null) {
       const across = Math.abs(event.clientX - down.current.x);
       const along = Math.abs(event.clientY - down.current.y);
-      if (Math.max(across, along) < TAP) return;
-      // The finger is scrolling the page.
+      if (Math.max(across, along) < MAX_TAP_MOVE_PX) return;
+      // A mostly vertical movement scrolls the page, so cancel the drag.
       if (along > across) return letGo();
       down.current = null;
     }
@@ -136,7 +140,10 @@ export function TimeSlider({
   readonly className: string;
   /** If set, a touch seeks only once it moves sideways, and a tap calls this with the time under the finger. */
   readonly onTap?: (time: Micros) => void;
-  /** For a slider that repeats another on screen, which the keyboard and screen readers skip. */
+  /**
+   * True if another slider on screen does the same job. The keyboard and screen readers then skip
+   * this slider.
+   */
   readonly isDuplicate?: boolean;
   readonly children?: ReactNode;
 }) {

@@ -6,6 +6,10 @@ import type { Load } from '../../kit/lazy.ts';
 const load: Load<HighlightLayers> = async (language) =>
   (await import('./map-differences.tsx')).differencesIn(language);
 
+/**
+ * Returns the map layers that show how the replicas' values differ in the compared branch of the
+ * run, or undefined if no branch is being compared.
+ */
 export function useDiffering(): HighlightLayers | undefined {
   const compared = useApp((state) => state.timelineResults?.comparison != null);
   const layers = useLazy(compared ? load : null);

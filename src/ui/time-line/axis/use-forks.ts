@@ -17,7 +17,10 @@ interface Fork {
   readonly missingInterventions: readonly Intervention[];
 }
 
-/** The branch that an intervention created between the states `before` and `now`, or null. */
+/**
+ * Returns the branch that an intervention created between the states `before` and `now`, or null if
+ * there is none.
+ */
 function forkIn(now: State, before: State): Fork | null {
   const left = now.branches.at(-1);
   if (!left || now.branches.length <= before.branches.length) return null;

@@ -1,7 +1,7 @@
 import { count, plural } from '../../text/format.ts';
 
 export const en = {
-  /** The label of a stretch in which the requests had this outcome. */
+  /** The labels for periods on the time line, by the outcome of the requests in the period. */
   outcomes: {
     right: 'right',
     answered: 'answered',
@@ -14,7 +14,7 @@ export const en = {
   some: (p: { outcome: string }) => `some ${p.outcome}`,
   someUnanswered: 'some unanswered',
   either: (p: { first: string; second: string }) => `${p.first} or ${p.second}`,
-  /** For screen readers. */
+  /** The description of one row of the time line, for screen readers. */
   lane: (p: { side: string; stretches: string }) => `${p.side} over time: ${p.stretches}.`,
   noRequests: 'no requests',
   stretch: (p: { outcome: string; from: string }) => `${p.outcome} from ${p.from}`,

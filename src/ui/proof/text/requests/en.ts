@@ -1,4 +1,4 @@
-/** Who made a write, where and when. */
+/** The client that made a write, and the write's place and time. */
 type Write = { clientName: string; place: string; time: string };
 
 export const requests = {
@@ -15,7 +15,7 @@ export const requests = {
     notSent: 'Not sent',
     waiting: 'Waiting',
   },
-  /** Short enough for one row of the list. */
+  /** Short versions of the explanations, which fit in one row of the list of requests. */
   brief: {
     missed: (p: Write) => `Missed ${p.clientName}’s write in ${p.place}`,
     conflicts: (p: Write) => `Conflicts with a write in ${p.place}`,

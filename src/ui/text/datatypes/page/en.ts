@@ -71,8 +71,8 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
 
 export function forValueKind(subject: Subject): Partly<Messages> {
   const [name, terms] = readSubject(subject);
-  const it = nounsOf(subject);
-  const { formatAmount, changeSingular, changePlural } = it;
+  const valueNouns = nounsOf(subject);
+  const { formatAmount, changeSingular, changePlural } = valueNouns;
   const adds = name === 'likes' || name === 'count';
   const {
     mapLabel,
@@ -81,7 +81,8 @@ export function forValueKind(subject: Subject): Partly<Messages> {
     hintClause,
     read = 'Look up',
   } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, where minutes and platforms are abbreviated.
+  // A button's accessible name must contain its visible text, so abbreviate minutes and platforms
+  // as the button does.
   const asShown = name === 'minutes' || name === 'platform' ? mapLabel : formatAmount;
   return {
     map: {
@@ -141,7 +142,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
         `${p.secondClient} was told ${formatAmount(p.laterValue)} after ${p.firstClient} had been told ${formatAmount(p.valueSeen)}.`,
       own: (p) => `${p.writerName} wrote, then read: the write was missing.`,
       lost: (p) =>
-        `${it.changeByAuthor({ clientName: p.writerName, amount: p.amount })} (${formatAmount(p.amount)}) was confirmed; now no replica has it.`,
+        `${valueNouns.changeByAuthor({ clientName: p.writerName, amount: p.amount })} (${formatAmount(p.amount)}) was confirmed; now no replica has it.`,
       wrongAmount: (p) =>
         `${p.readerName} was told ${formatAmount(p.valueShown)}, where ${formatAmount(p.balance)} is right.`,
       wrongDecline: (p) =>
@@ -157,22 +158,22 @@ export function forValueKind(subject: Subject): Partly<Messages> {
       },
     },
     operations: {
-      pay: (p) => it.infinitive('pay', p.amount),
-      add: (p) => it.infinitive('add', p.amount),
-      write: (p) => it.infinitive('write', p.amount),
+      pay: (p) => valueNouns.infinitive('pay', p.amount),
+      add: (p) => valueNouns.infinitive('add', p.amount),
+      write: (p) => valueNouns.infinitive('write', p.amount),
       check: 'read',
       saw: (p) => `started from ${formatAmount(p.valueSeen)}`,
     },
     notices: { busy: 'One thing at a time: this phone still waits for its answer.' },
     undone: {
       check: (p) => `${p.clientName}’s read`,
-      amount: (p) => it.changeByAuthor(p),
+      amount: (p) => valueNouns.changeByAuthor(p),
     },
   };
 }
 
 /** Text overrides for AP mode with bounded staleness. It may refuse reads, so it cannot be named "Always answer". */
-export const darkening: Partly<Messages> = {
+export const boundedStalenessOverrides: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apBrief: 'Network partition. Every side answers until its replicas are too stale.',

@@ -68,9 +68,9 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
 
 export function forValueKind(subject: Subject): Partly<Messages> {
   const [name, terms] = readSubject(subject);
-  const it = nounsOf(subject);
+  const valueNouns = nounsOf(subject);
   const adds = name === 'likes' || name === 'count';
-  const { formatAmount, changeSingular, changePlural } = it;
+  const { formatAmount, changeSingular, changePlural } = valueNouns;
   const {
     mapLabel,
     buttonLabel,
@@ -138,7 +138,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
         `${p.firstClient} ko ${formatAmount(p.valueSeen)} bataya gaya, uske baad ${p.secondClient} ko purana: ${formatAmount(p.laterValue)}.`,
       own: (p) => `${p.writerName} ne write kiya, phir read: apna hi write nahi dikha.`,
       lost: (p) =>
-        `${p.writerName} ka ${it.changeName('write', p.amount)} confirm hua tha; ab woh kisi replica par nahi hai.`,
+        `${p.writerName} ka ${valueNouns.changeName('write', p.amount)} confirm hua tha; ab woh kisi replica par nahi hai.`,
       wrongAmount: (p) =>
         `${p.readerName} ko ${formatAmount(p.valueShown)} bataya gaya, jabki sahi ${formatAmount(p.balance)} hai.`,
       wrongDecline: (p) =>
@@ -153,22 +153,22 @@ export function forValueKind(subject: Subject): Partly<Messages> {
       },
     },
     operations: {
-      pay: (p) => it.changeName('pay', p.amount),
-      add: (p) => it.changeName('add', p.amount),
-      write: (p) => it.changeName('write', p.amount),
+      pay: (p) => valueNouns.changeName('pay', p.amount),
+      add: (p) => valueNouns.changeName('add', p.amount),
+      write: (p) => valueNouns.changeName('write', p.amount),
       check: 'read',
       saw: (p) => `${formatAmount(p.valueSeen)} se shuru`,
     },
     notices: { busy: 'Ek baar mein ek kaam: yeh phone abhi jawab ka intezaar kar raha hai.' },
     undone: {
       check: (p) => `${p.clientName} ka read`,
-      amount: (p) => `${p.clientName} ka ${it.changeName('write', p.amount)}`,
+      amount: (p) => `${p.clientName} ka ${valueNouns.changeName('write', p.amount)}`,
     },
   };
 }
 
 /** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
-export const darkening: Partly<Messages> = {
+export const boundedStalenessOverrides: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apBrief: 'Network partition. Agar replica zyada stale na ho, toh jawab deta hai.',

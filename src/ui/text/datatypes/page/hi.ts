@@ -68,9 +68,9 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
 
 export function forValueKind(subject: Subject): Partly<Messages> {
   const [name, terms] = readSubject(subject);
-  const it = nounsOf(subject);
+  const valueNouns = nounsOf(subject);
   const adds = name === 'likes' || name === 'count';
-  const { formatAmount, changeSingular } = it;
+  const { formatAmount, changeSingular } = valueNouns;
   const {
     mapLabel,
     buttonLabel,
@@ -138,7 +138,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
         `${p.firstClient} को ${formatAmount(p.valueSeen)} बताया गया, उसके बाद ${p.secondClient} को पुराना: ${formatAmount(p.laterValue)}।`,
       own: (p) => `${p.writerName} ने write किया, फिर read: अपना ही write नहीं दिखा।`,
       lost: (p) =>
-        `${p.writerName} का ${it.changeName('write', p.amount)} कन्फ़र्म हुआ था; अब वह किसी replica पर नहीं है।`,
+        `${p.writerName} का ${valueNouns.changeName('write', p.amount)} कन्फ़र्म हुआ था; अब वह किसी replica पर नहीं है।`,
       wrongAmount: (p) =>
         `${p.readerName} को ${formatAmount(p.valueShown)} बताया गया, जबकि सही ${formatAmount(p.balance)} है।`,
       wrongDecline: (p) =>
@@ -153,22 +153,22 @@ export function forValueKind(subject: Subject): Partly<Messages> {
       },
     },
     operations: {
-      pay: (p) => it.changeName('pay', p.amount),
-      add: (p) => it.changeName('add', p.amount),
-      write: (p) => it.changeName('write', p.amount),
+      pay: (p) => valueNouns.changeName('pay', p.amount),
+      add: (p) => valueNouns.changeName('add', p.amount),
+      write: (p) => valueNouns.changeName('write', p.amount),
       check: 'read',
       saw: (p) => `${formatAmount(p.valueSeen)} से शुरू`,
     },
     notices: { busy: 'एक बार में एक काम: यह फ़ोन अभी जवाब का इंतज़ार कर रहा है।' },
     undone: {
       check: (p) => `${p.clientName} का read`,
-      amount: (p) => `${p.clientName} का ${it.changeName('write', p.amount)}`,
+      amount: (p) => `${p.clientName} का ${valueNouns.changeName('write', p.amount)}`,
     },
   };
 }
 
 /** Text overrides for AP with bounded staleness, which may refuse and so cannot be named "Always answer". */
-export const darkening: Partly<Messages> = {
+export const boundedStalenessOverrides: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apBrief: 'Network partition. अगर replica ज़्यादा stale न हो, तो जवाब देता है।',

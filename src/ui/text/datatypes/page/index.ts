@@ -10,14 +10,14 @@ const FILES = {
 };
 
 /**
- * Loads the function that rewords the page's messages for a subject, such as seats instead of rupees. Set `darkens` if
+ * Loads the function that rewords the page's messages for a subject, such as seats instead of rupees. Set `boundsStaleness` if
  * replicas refuse to serve overly stale reads.
  */
 export async function loadRewording(language: Language) {
-  const { forValueKind, darkening } = await FILES[language]();
-  return (words: Messages, subject: Subject, darkens = false): Messages => {
+  const { forValueKind, boundedStalenessOverrides } = await FILES[language]();
+  return (words: Messages, subject: Subject, boundsStaleness = false): Messages => {
     if (subject === 'rupees') return { ...words, subject };
     const all = withOverrides({ ...words, subject }, forValueKind(subject));
-    return darkens ? withOverrides(all, darkening) : all;
+    return boundsStaleness ? withOverrides(all, boundedStalenessOverrides) : all;
   };
 }

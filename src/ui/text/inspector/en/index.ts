@@ -10,7 +10,10 @@ import { paxos } from './paxos.ts';
 export const forValueKind = (subject: Subject) => ({
   asShipped,
   feed: feedForValueKind(subject),
-  /** For a request that is about other data than that on display. */
+  /**
+   * Returns the event log's messages for another kind of value. It is used for requests to keys
+   * other than the displayed key.
+   */
   feedAbout: feedForValueKind,
   inspector,
   modelCard,

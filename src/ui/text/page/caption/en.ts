@@ -19,14 +19,17 @@ type Quorum = { kind: 'majority' | 'read' | 'write'; need: number; total: number
 
 const has = (p: Subject): string => `${p.names} ${p.isPlural ? 'have' : 'has'}`;
 const is = (p: Subject): string => `${p.names} ${p.isPlural ? 'are' : 'is'}`;
-const cables = ({ cableCount }: Cables, one: string, many: string): string =>
-  cableCount === 1 ? `A cable ${one}` : `${inWords(cableCount)} cables ${many}`;
+const cables = ({ cableCount }: Cables, singular: string, many: string): string =>
+  cableCount === 1 ? `A cable ${singular}` : `${inWords(cableCount)} cables ${many}`;
 
 const holds = ({ sideName, sizes }: ShortSides): string =>
   `Network partition: ${sideName ?? 'a side'} has ${list(sizes.map(String), 'or')} ${sizes.at(-1) === 1 ? 'replica' : 'replicas'}`;
 
 export const en = {
-  /** A line strings several of these together, and may end with one of `shortage`. */
+  /**
+   * Short sentences for the active faults. A caption line joins several of them, and may end with a
+   * text from `shortage`.
+   */
   fault: {
     partition: 'Network partition.',
     crashed: (p: Subject) => `${has(p)} crashed.`,
@@ -45,7 +48,10 @@ export const en = {
     slowDisk: (p: Subject) => `${has(p)} a slow disk.`,
     wrongClock: (p: Subject) => `${has(p)} a wrong clock.`,
   },
-  /** What R and W leave to the sides of a partition. */
+  /**
+   * Sentences about which sides of a partition have enough replicas for the read quorum R and the
+   * write quorum W.
+   */
   quorumSides: {
     enough: (p: Quorums) =>
       `Network partition: every side has enough replicas to read (${r(p)}) and to write (${w(p)}).`,
@@ -71,7 +77,7 @@ export const en = {
     noQuorum: (p: Subject) => `${has(p)} no quorum.`,
     noWriteQuorum: (p: Subject) => `${has(p)} no quorum for writes.`,
   },
-  /** At most 40 characters, to fit one line. */
+  /** The captions' headlines. Each has at most 40 characters, so that it fits on one line. */
   headline: {
     oneWallet: (p: { replicaCount: number }) => `One wallet, ${plural(p.replicaCount, 'replica')}.`,
     sharedWallet: (p: { clients: number; replicaCount: number }) =>
@@ -132,14 +138,20 @@ export const en = {
       `Repaired. ${plural(p.wrongAnswerCount, 'answer was', 'answers were')} wrong.`,
     noneWrong: 'Repaired. No answer was wrong.',
   },
-  /** Headlines of a replay in which a fault lacks what it was meant for. */
+  /**
+   * Headlines for a replay in which a recorded fault missed its intended target, for example
+   * because another replica was the leader.
+   */
   miss: {
     otherLeader: (p: { host: string; leader: string }) => `Here ${p.leader} led, not ${p.host}.`,
     notYetLeader: (p: { host: string }) => `Here nobody led, not even ${p.host}.`,
     noStop: 'Here the payment was not at that stop.',
     absent: (p: { host: string }) => `A fault is skipped: there is no ${p.host}.`,
   },
-  /** A payment that got no answer: a headline for its result, and a line for the reason. */
+  /**
+   * Captions for a payment that got no answer: a headline for its actual result, and a line for the
+   * reason.
+   */
   unanswered: {
     paid: (p: Payment) => `${p.clientName} got no answer, yet paid ${rupees(p.amount)}.`,
     dropped: (p: Payment) => `${p.clientName}’s ${rupees(p.amount)} was never paid.`,
@@ -162,7 +174,9 @@ export const en = {
         `No answer came. ${has(p)} it, and nothing rolls it back: it will spread, or be overwritten.`,
     },
   },
-  /** Lines below a headline, in addition to those of `free`. */
+  /**
+   * The lines shown below a headline. The `free` section of the page's messages has more of them.
+   */
   caption: {
     contendedReads:
       'SERIAL reads of one wallet compete in Paxos. Plain reads do not: set R to a number.',

@@ -3,10 +3,13 @@ export interface Quorums {
   readonly write: number;
 }
 
-/** The sides of a partition that lack the same quorum. They have a name only if there is just one. */
+/**
+ * The sides of a partition that are too small for the same quorum. `sideName` is set only if there
+ * is exactly one such side.
+ */
 export interface ShortSides extends Quorums {
   readonly sideName: string | null;
-  /** Their numbers of replicas, ascending. */
+  /** The number of replicas on each of these sides, in ascending order. */
   readonly sizes: readonly number[];
 }
 

@@ -27,7 +27,7 @@ export const en = {
     scripted: 'Scripted',
     clients: (p: { clientCount: number }) => `${p.clientCount} background clients`,
   },
-  /** What a latency must say about itself. */
+  /** Caveats that are shown next to a latency figure. */
   latencyNotes: {
     noted: (p: { note: string }) => `Latency: ${p.note}.`,
     slowed: (p: { times: number }) => `cables slowed ${p.times} times`,

@@ -20,7 +20,10 @@ export const en = {
       isPlural: boolean;
       workingCount: number;
       totalReplicas: number;
-      /** True if only some of the replicas can vote. `workingCount` and `of` then count only the voting replicas. */
+      /**
+       * True if only some of the replicas can vote. `workingCount` and `totalReplicas` then count
+       * only the voting replicas.
+       */
       countsVotersOnly: boolean;
       lacksQuorum: boolean;
     }) =>

@@ -244,7 +244,10 @@ export const en = {
     noCopy: 'no replica',
     city: (p: { place: string; replicaCount: number; replicaValues: string }) =>
       `${p.place}, ${plural(p.replicaCount, 'replica', 'replicas')}. ${p.replicaValues}`,
-    /** A press opens the cable's actions, except where the opening asks for it to be cut. */
+    /**
+     * The accessible label of a cable. Pressing a cable opens its menu, except when the guided
+     * introduction asks the user to cut it.
+     */
     cable: (p: {
       name: string;
       fromPlace: string;

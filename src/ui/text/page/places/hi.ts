@@ -91,7 +91,7 @@ export const hi: PlaceMessages = {
   },
   initials: {
     asha: 'आ',
-    // The first letter alone looks like the rupee sign.
+    // Use the whole name as the initial, because its first letter alone looks like the rupee sign.
     ravi: 'रवि',
     meera: 'मी',
     kabir: 'क',
