@@ -13,14 +13,18 @@ import { findPanel } from './kit/registry.ts';
 async function loadPanel(id: PanelId): Promise<ComponentType> {
   const panel = findPanel(id);
   if (!panel) throw new Error(`no feature has the panel "${id}"`);
-  // The frames' styles come first in the cascade, so that a panel's own can override them.
+  // Import the page's frame first, so that its styles come earlier in the cascade and a panel's own
+  // styles can override them.
   const [{ asPage }, view] = await Promise.all([import('./kit/page.tsx'), panel.load()]);
   return isPage(id) ? asPage(view) : view;
 }
 
 const loads = new Map<PanelId, Load<ComponentType>>();
 
-/** Always the same function for one panel, since `useLazy` caches by it. */
+/**
+ * Returns the loader of a panel. It is always the same function for the same id, because `useLazy`
+ * uses the function as its cache key.
+ */
 export function loadOf(id: PanelId): Load<ComponentType> {
   const load = loads.get(id) ?? (() => loadPanel(id));
   loads.set(id, load);

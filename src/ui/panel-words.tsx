@@ -12,6 +12,10 @@ export function usePanelWords(): PanelMessages {
   return text;
 }
 
+/**
+ * Wraps a panel so that the text shared by all panels is loaded first, and is available through
+ * `usePanelWords`.
+ */
 export function withPanelWords(Panel: ComponentType): ComponentType {
   return function Worded() {
     const text = usePanelChunk(loadPanels);

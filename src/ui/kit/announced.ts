@@ -1,6 +1,13 @@
-/** Marks text for the page's one announcer, `ui/shell/access/announcer.ts`. Nothing else is a polite live region. */
+/**
+ * Attributes that mark text for screen readers. The announcer (`ui/shell/access/announcer.ts`)
+ * watches marked elements and copies their text into the page's only polite live region. No other
+ * element may be a polite live region.
+ */
 
-/** An announcement gives the figures, then who did what, then what it means, and last how to go on. */
+/**
+ * The order in which texts that change together are spoken: first the numbers, then who did what,
+ * then what that means, and last a hint on how to continue.
+ */
 export const ANNOUNCED_ORDER = [
   'figures',
   'action',
@@ -11,14 +18,20 @@ export const ANNOUNCED_ORDER = [
 ] as const;
 
 interface Announced {
-  /** By default the element's own text. */
+  /** The text to speak. Defaults to the element's own text. */
   readonly text?: string;
-  /** The text is spoken again only when this changes. By default, whenever the text does. */
+  /**
+   * If set, the text is spoken again only when the topic changes, rather than whenever the text
+   * changes.
+   */
   readonly topic?: string;
   readonly order?: (typeof ANNOUNCED_ORDER)[number];
 }
 
-/** For an `<output>`, which a browser would announce by itself, and for a part of marked text that is left out. */
+/**
+ * Turns announcements off for an element. Use it on an `<output>`, which browsers announce by
+ * default, or on a part of marked text that should not be spoken.
+ */
 export const SILENT = { 'aria-live': 'off' } as const;
 
 /* @__NO_SIDE_EFFECTS__ */
@@ -29,4 +42,5 @@ export const announced = ({ text = '', topic, order }: Announced) => ({
   'data-announced-order': order,
 });
 
+/** Props that make the announcer speak an element's own text whenever that text changes. */
 export const ANNOUNCED = announced({});

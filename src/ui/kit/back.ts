@@ -1,11 +1,21 @@
 /**
- * Lets the browser's Back button close overlays, newest first, and Forward reopen a panel. Each overlay has its own
- * history entry.
+ * Lets the browser's Back button close overlays (panels, presenter view and so on), newest first,
+ * and lets Forward reopen a panel.
+ *
+ * Each open overlay has its own browser history entry, and a stack of panels has one entry per
+ * panel. The entry's state records how many overlays should be open. When the app opens or closes
+ * an overlay, `syncHistory` pushes entries or goes back until the history matches. When the user
+ * presses Back or Forward, `onPopState` closes or reopens overlays until they match the history.
  */
 type OverlayKind = 'room' | 'beside' | 'writes' | 'panel' | 'term';
 
 interface OverlayHistoryState {
+  /** The number of entries that overlays have pushed on top of the page's own history entry. */
   readonly above?: number;
+  /**
+   * Identifies the page or run that this entry belongs to. The entries of its overlays have the
+   * same value.
+   */
   readonly visit?: number;
   /** The number of open overlays that stay open across navigation, such as presenter view. */
   readonly lasting?: number;
@@ -14,6 +24,7 @@ interface OverlayHistoryState {
    * They have no history entries of their own.
    */
   readonly inherited?: number;
+  /** The id of the panel that this entry opened, so that Forward can reopen it. */
   readonly panel?: string;
 }
 
@@ -25,52 +36,63 @@ interface OpenOverlay {
   readonly reopen?: (panel: string) => void;
 }
 
-const entry = (): OverlayHistoryState => (history.state as OverlayHistoryState | null) ?? {};
+const historyState = (): OverlayHistoryState => (history.state as OverlayHistoryState | null) ?? {};
 
-/** Number of browser history entries that overlays have pushed on top of the current run's entry. */
-export const above = (): number => entry().above ?? 0;
+/**
+ * Returns the number of browser history entries that overlays have pushed on top of the current
+ * run's entry.
+ */
+export const above = (): number => historyState().above ?? 0;
 
-/** The number of overlays, such as panels, that should be open according to the current browser history entry. */
-const counted = (): number => above() + (entry().inherited ?? 0);
+/**
+ * Returns the number of overlays that should be open according to the current browser history
+ * entry.
+ */
+const expectedOverlayCount = (): number => above() + (historyState().inherited ?? 0);
 
 const open = new Map<OverlayKind, OpenOverlay>();
-const steps = (): OpenOverlay['panels'] => [...open.values()].flatMap(({ panels }) => panels);
+/**
+ * Lists one item per history entry that the open overlays need: a panel's id, or undefined for
+ * other overlays.
+ */
+const openLayers = (): OpenOverlay['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel when the user presses the browser's Forward button. Undefined until a panel has been opened. */
 let reopen: OpenOverlay['reopen'];
 /** Identifies the browser history entry that a pending `history.go` is leaving. Null if none is pending. */
 let leaving: string | null = null;
-const here = (): string => `${entry().visit} ${above()}`;
+const currentEntryKey = (): string => `${historyState().visit} ${above()}`;
 let visit: number | undefined;
 
-function settle(): void {
+/** Pushes history entries, or goes back, until there is exactly one entry per open overlay. */
+function syncHistory(): void {
   if (leaving !== null) return;
-  ({ visit } = entry());
-  const all = steps();
-  const lastingOf = (count: number): number => all.slice(0, count).filter((one) => !one).length;
-  const left = Math.min(above(), counted() - all.length);
+  ({ visit } = historyState());
+  const all = openLayers();
+  const countLasting = (count: number): number => all.slice(0, count).filter((panel) => !panel).length;
+  const left = Math.min(above(), expectedOverlayCount() - all.length);
   if (left > 0) {
-    leaving = here();
+    leaving = currentEntryKey();
     history.go(-left);
     return;
   }
-  const inherited = Math.min(entry().inherited ?? 0, lastingOf(all.length));
-  if (inherited < (entry().inherited ?? 0))
+  const inherited = Math.min(historyState().inherited ?? 0, countLasting(all.length));
+  if (inherited < (historyState().inherited ?? 0))
     history.replaceState({ ...history.state, inherited, lasting: inherited }, '');
-  while (counted() < all.length) {
-    const step = { above: above() + 1, panel: all[counted()], lasting: lastingOf(counted() + 1) };
+  while (expectedOverlayCount() < all.length) {
+    const step = { above: above() + 1, panel: all[expectedOverlayCount()], lasting: countLasting(expectedOverlayCount() + 1) };
     history.pushState({ ...history.state, ...step }, '');
   }
 }
 
 function onPopState(): void {
   // Ignore the event while the app's own `history.go` call is still pending.
-  if (leaving === here()) return;
+  if (leaving === currentEntryKey()) return;
   const isOurs = leaving !== null;
   leaving = null;
   // True if Back or Forward stayed on the same page of the app.
-  const isSameVisit = entry().visit === visit;
-  let gone = isOurs ? 0 : steps().length - counted();
-  const { panel } = entry();
+  const isSameVisit = historyState().visit === visit;
+  let gone = isOurs ? 0 : openLayers().length - expectedOverlayCount();
+  const { panel } = historyState();
   // Forward was pressed, so reopen the panel recorded in this history entry.
   if (!isOurs && isSameVisit && gone < 0 && panel !== undefined && reopen) {
     reopen(panel);
@@ -81,18 +103,19 @@ function onPopState(): void {
     open.delete('panel');
     gone = 0;
   }
-  for (const [place, each] of [...open].toReversed()) {
+  for (const [place, overlay] of [...open].toReversed()) {
     if (gone <= 0) break;
-    if (each.panels.length === 0) continue;
-    const left = Math.max(0, each.panels.length - gone);
-    gone -= each.panels.length - left;
-    if (left > 0) open.set(place, { ...each, panels: each.panels.slice(0, left) });
+    if (overlay.panels.length === 0) continue;
+    const left = Math.max(0, overlay.panels.length - gone);
+    gone -= overlay.panels.length - left;
+    if (left > 0) open.set(place, { ...overlay, panels: overlay.panels.slice(0, left) });
     else open.delete(place);
-    each.close(left);
+    overlay.close(left);
   }
-  settle();
+  syncHistory();
 }
 
+/** Registers an overlay that has just opened, and pushes a history entry so that Back closes it. */
 export function enterOverlay(
   place: OverlayKind,
   how: Partial<OpenOverlay> & Pick<OpenOverlay, 'close'>,
@@ -100,11 +123,13 @@ export function enterOverlay(
   addEventListener('popstate', onPopState);
   open.set(place, { panels: [undefined], ...how });
   reopen = how.reopen ?? reopen;
-  settle();
+  syncHistory();
 }
 
-/** Call when an overlay has closed, whether by Back or manually. */
+/**
+ * Unregisters an overlay and removes its history entries. Call this however the overlay was closed.
+ */
 export function leaveOverlay(place: OverlayKind): void {
   open.delete(place);
-  settle();
+  syncHistory();
 }

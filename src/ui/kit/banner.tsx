@@ -2,7 +2,10 @@ import { useMessages } from './context.ts';
 import { ToolIcon } from './icons/icons.tsx';
 import './banner.css';
 
-/** A message about the app as a whole. Unlike a toast, it stays until the user answers it. */
+/**
+ * Shows a message about the app as a whole. Unlike a toast, the banner stays until the user acts on
+ * it or closes it.
+ */
 export function Banner(props: {
   readonly message: string;
   readonly action?: { readonly label: string; readonly run: () => void };

@@ -1,4 +1,4 @@
-/** Single-key shortcuts. The key listener executes them and the Keys panel lists them. */
+/** The single-key shortcuts. The page's key listener runs them, and the Keys panel lists them. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import type { PanelId } from '../../app/state/state.ts';
@@ -30,34 +30,38 @@ export interface KeyCommand {
   readonly keyLabel: string;
   /** Handlers by lower-case `KeyboardEvent.key`, prefixed with `shift+` where that matters. */
   readonly handlers?: Readonly<Record<string, KeyHandler>>;
+  /** Set if holding the key down repeats the command. */
   readonly repeats?: true;
 }
 
-/** Zoom factor per press. `PAN` is the fraction of the viewport moved per press. */
+/** The zoom factor of one key press. */
 const ZOOM = 1.5;
+/** The fraction of the viewport by which one key press pans the map. */
 const PAN = 0.2;
 
 /**
- * Builds a key handler that zooms or pans the map. Set `isPages` for a key that normally scrolls the page. Such a key
- * moves the map only while it is zoomed in and no form field has focus.
+ * Builds a key handler that zooms or pans the map. Set `isScrollKey` for a key that normally
+ * scrolls the page. Such a key moves the map only while the map is zoomed in and no form field has
+ * focus.
  */
-const changesView =
-  (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
+const mapViewHandler =
+  (change: (view: MapViewTransform) => MapViewTransform, isScrollKey = true): KeyHandler =>
   ({ screen, target }) => {
     const { mapView, isDrawingCut } = screen.getState();
-    if (isDrawingCut || (isPages && (isWholeMap(mapView) || target?.closest('input, summary'))))
+    if (isDrawingCut || (isScrollKey && (isWholeMap(mapView) || target?.closest('input, summary'))))
       return false;
     screen.setState({ mapView: change(mapView) });
     return true;
   };
-const closer = changesView((view) => zoomedView(view, MIDDLE, ZOOM), false);
+const zoomIn = mapViewHandler((view) => zoomedView(view, MIDDLE, ZOOM), false);
 
+/** Applies one of the scenario's predefined network cuts to the current run. */
 export function makeNamedCut({ store, actions }: App, cut: Scenario['cuts'][number]): void {
   if (cut.oneWay) actions.intervene(oneWayCutBlock(store.getState().scenario, cut));
   else actions.cut(cut.fibres, cut.where);
 }
 
-const cuts =
+const cutHandler =
   (index: number): KeyHandler =>
   ({ app }) => {
     const cut = app.store.getState().scenario.cuts[index];
@@ -65,7 +69,7 @@ const cuts =
     return cut !== undefined;
   };
 
-const pays =
+const payHandler =
   (index: number): KeyHandler =>
   ({ app, screen }) => {
     const { store, actions } = app;
@@ -76,7 +80,7 @@ const pays =
     else if (phone) press(app, shown, phone.client, index);
   };
 
-const steps =
+const stepHandler =
   (direction: 1 | -1): KeyHandler =>
   ({ app: { actions } }) =>
     actions.requestTimeline({ kind: 'step', stride: 'decision', direction });
@@ -93,7 +97,7 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
   {
     descriptionKey: 'cuts',
     keyLabel: '1 2 3',
-    handlers: Object.fromEntries('123456789'.split('').map((key, index) => [key, cuts(index)])),
+    handlers: Object.fromEntries('123456789'.split('').map((key, index) => [key, cutHandler(index)])),
   },
   {
     descriptionKey: 'zero',
@@ -101,7 +105,7 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     handlers: { '0': ({ app }) => app.actions.repairAll() },
   },
   { descriptionKey: 'm', keyLabel: 'M', handlers: { m: nextMode } },
-  { descriptionKey: 'pay', keyLabel: 'Q / W', handlers: { q: pays(0), w: pays(1) } },
+  { descriptionKey: 'pay', keyLabel: 'Q / W', handlers: { q: payHandler(0), w: payHandler(1) } },
   { descriptionKey: 'undo', keyLabel: 'U', handlers: { u: ({ app }) => app.actions.undo() } },
   {
     descriptionKey: 'redo',
@@ -119,7 +123,7 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     handlers: { ',': ({ app }) => app.actions.step(-1), '.': ({ app }) => app.actions.step(1) },
     repeats: true,
   },
-  { descriptionKey: 'leap', keyLabel: '[ ]', handlers: { '[': steps(-1), ']': steps(1) } },
+  { descriptionKey: 'leap', keyLabel: '[ ]', handlers: { '[': stepHandler(-1), ']': stepHandler(1) } },
   {
     descriptionKey: 'a',
     keyLabel: 'A',
@@ -130,9 +134,9 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     keyLabel: '+ / −',
     // '=' is the '+' key without Shift.
     handlers: {
-      '+': closer,
-      '=': closer,
-      '-': changesView((view) => zoomedView(view, MIDDLE, 1 / ZOOM), false),
+      '+': zoomIn,
+      '=': zoomIn,
+      '-': mapViewHandler((view) => zoomedView(view, MIDDLE, 1 / ZOOM), false),
     },
     repeats: true,
   },
@@ -140,23 +144,23 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     descriptionKey: 'pan',
     keyLabel: '← ↑ ↓ →',
     handlers: {
-      arrowleft: changesView((view) => panned(view, PAN, 0)),
-      arrowright: changesView((view) => panned(view, -PAN, 0)),
-      arrowup: changesView((view) => panned(view, 0, PAN)),
-      arrowdown: changesView((view) => panned(view, 0, -PAN)),
+      arrowleft: mapViewHandler((view) => panned(view, PAN, 0)),
+      arrowright: mapViewHandler((view) => panned(view, -PAN, 0)),
+      arrowup: mapViewHandler((view) => panned(view, 0, PAN)),
+      arrowdown: mapViewHandler((view) => panned(view, 0, -PAN)),
     },
     repeats: true,
   },
   {
     descriptionKey: 'whole',
     keyLabel: 'home',
-    handlers: { home: changesView(() => WHOLE) },
+    handlers: { home: mapViewHandler(() => WHOLE) },
     repeats: true,
   },
   { descriptionKey: 'escape', keyLabel: 'escape' },
 ];
 
-const toggles =
+const togglePanelHandler =
   (panel: PanelId): KeyHandler =>
   ({ app: { store, actions } }) => {
     const { panel: open, page } = store.getState();
@@ -172,9 +176,9 @@ const HANDLERS: ReadonlyMap<string, { readonly handler: KeyHandler; readonly rep
   );
 
 function featureHandler(key: string): KeyHandler | undefined {
-  const shortcut = featureShortcuts().find((one) => one.key === key);
+  const shortcut = featureShortcuts().find((candidate) => candidate.key === key);
   if (!shortcut) return undefined;
-  return 'panel' in shortcut ? toggles(shortcut.panel) : ({ app }) => shortcut.onPress(app);
+  return 'panel' in shortcut ? togglePanelHandler(shortcut.panel) : ({ app }) => shortcut.onPress(app);
 }
 
 export const isPanelKey = (key: string): boolean =>

@@ -9,13 +9,20 @@ import type { Messages } from '../text/en.ts';
 import type { ValueKind } from '../text/datatypes/record.ts';
 import type { Screen } from './screen.ts';
 
+/**
+ * The context that every component of the page can read: the app, the translated text and the
+ * screen's state.
+ */
 export interface ShellContext {
   readonly app: App;
   /** In a side-by-side comparison, this run's position from the left: 2, 3, ... Undefined for the first run. */
   readonly runIndex?: number;
   /** The main run's `App`. Set in a side-by-side comparison, when `app` belongs to one of the other runs. */
   readonly mainApp?: App;
-  /** The system that the run belongs to, with its text in the current language. */
+  /**
+   * The system (a scenario modelled on a real service) that the run belongs to, with its text in
+   * the current language.
+   */
   readonly system?:
     | {
         readonly record: ShownRecord;
@@ -26,15 +33,19 @@ export interface ShellContext {
         readonly hasStory?: boolean;
       }
     | undefined;
+  /** The main catalogue of translated text. */
   readonly words: Messages;
   /** What the stored values represent, such as seats or minutes; `words` is phrased to match. Unset for money. */
   readonly valueKind?: ValueKind;
   /** True while the wording for a non-money value (such as seats) is loading. No text should be shown yet. */
   readonly isTextLoading?: boolean;
-  /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
+  /**
+   * The language of `words`. It changes to `State.language` only after that language's catalogue
+   * has loaded.
+   */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;
-  /** True inside a figure, which has no panels and no glossary. */
+  /** True inside a figure (a small embedded run), which has no panels and no glossary. */
   readonly isFigure?: boolean;
   /** True when prerendering the static HTML, whose controls must remember clicks made before the script loads. */
   readonly isPrerendering?: boolean;
@@ -51,7 +62,10 @@ export function useShell(): ShellContext {
 export const useMessages = (): Messages => useShell().words;
 export const useActions = (): Actions => useShell().app.actions;
 
-/** React reads a store several times for one update, and some selectors compose whole sentences. */
+/**
+ * Memoizes a selector for the latest state. React reads a store several times per update, and some
+ * selectors are costly because they build whole sentences.
+ */
 function oncePerState<T>(select: (state: State) => T): (state: State) => T {
   let last: { readonly state: State; readonly selected: T } | undefined;
   return (state) => {
@@ -65,6 +79,10 @@ export function useApp<T>(select: (state: State) => T): T {
   return useStore(useShell().app.store, oncePerState(select));
 }
 
+/**
+ * Subscribes to one part of the view state, such as the map's zoom, which is kept apart from the
+ * run's state.
+ */
 export function useScreen<T>(select: (screen: Screen) => T): T {
   return useStore(useShell().screen, select);
 }

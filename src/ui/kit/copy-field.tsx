@@ -3,8 +3,11 @@ import type { ReactNode } from 'react';
 import { Button, QuietButton } from './buttons.tsx';
 import { ANNOUNCED } from './announced.ts';
 
-/** Copies the field's text. Falls back to `execCommand`, as plain HTTP and some frames lack the Clipboard API. */
-async function copiedFrom(field: HTMLInputElement): Promise<boolean> {
+/**
+ * Copies the field's text to the clipboard, and returns whether that worked. Falls back to
+ * `execCommand`, because pages served over plain HTTP and some iframes lack the Clipboard API.
+ */
+async function copyFieldText(field: HTMLInputElement): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(field.value);
     return true;
@@ -40,7 +43,7 @@ export function CopyField(props: {
   const report = (how: string) => setStatus({ of: text, how });
   const copy = async () => {
     if (field.current)
-      report((await copiedFrom(field.current)) ? statusText.copied : statusText.copyFailed);
+      report((await copyFieldText(field.current)) ? statusText.copied : statusText.copyFailed);
   };
   const share = async ({ title, failed }: NonNullable<typeof webShare>) => {
     try {

@@ -1,4 +1,7 @@
-/** A page that sends the user to the map leaves a banner there that leads back. */
+/**
+ * Supports detours: when a page sends the user to the map, it can show a banner on the map that
+ * leads back to the page.
+ */
 import type { ComponentType } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -6,16 +9,19 @@ import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import { useShell } from './context.ts';
 
-const detourOf = perApp(() => createStore<{ Back: ComponentType | null }>(() => ({ Back: null })));
+const detourStore = perApp(() => createStore<{ Back: ComponentType | null }>(() => ({ Back: null })));
 
+/** Shows the component `Back` as the banner on the map. */
 export const startDetour = (app: App, Back: ComponentType): void =>
-  detourOf(app).setState({ Back });
-/** With `Back`, a banner that has since replaced it stays. */
+  detourStore(app).setState({ Back });
+/**
+ * Removes the banner. If `Back` is given, the banner is removed only if it is still that component.
+ */
 export function endDetour(app: App, Back?: ComponentType): void {
-  if (!Back || detourOf(app).getState().Back === Back) detourOf(app).setState({ Back: null });
+  if (!Back || detourStore(app).getState().Back === Back) detourStore(app).setState({ Back: null });
 }
 
 export function DetourBanner() {
-  const { Back } = useStore(detourOf(useShell().app));
+  const { Back } = useStore(detourStore(useShell().app));
   return Back && <Back />;
 }

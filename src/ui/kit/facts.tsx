@@ -30,7 +30,10 @@ interface RowTableProps {
   readonly rows: readonly { readonly id: string | number; readonly cells: readonly ReactNode[] }[];
 }
 
-/** A table preceded by its caption as a heading, and by the optional explanation `description`. */
+/**
+ * Renders a table under a heading that repeats its caption. The optional `description` appears
+ * between the two.
+ */
 export function TitledTable({
   description,
   ...table

@@ -1,6 +1,7 @@
 /**
- * The record by which a feature joins the page. Every record is part of the first load, so it holds only short
- * labels, and reaches its components, state and text through `import()`.
+ * The types of a feature's record, which declares the pages, panels, tabs and shortcuts that the
+ * feature adds to the app. Every record is part of the initial bundle, so a record holds only short
+ * labels, and loads its components, state and text with `import()`.
  */
 import type { ComponentType } from 'react';
 import type { App } from '../../app/state/app.ts';
@@ -29,69 +30,94 @@ export interface Feature {
   readonly sheets?: readonly PanelRecord[];
   readonly inspectTabs?: readonly InspectTab[];
   readonly shortcuts?: readonly Shortcut[];
-  /** Components for named places of the screen. Each decides for itself when to show something. */
+  /**
+   * Components to render in named slots of the page. Each component decides for itself when to show
+   * something.
+   */
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>;
+  /** Functions and components that the rest of the app can look up with `provided(name)`. */
   readonly provides?: Partial<Provided>;
-  /** The form, or forms, in which My work opens this feature's items. */
+  /** Loads the handlers that open this feature's saved items from the My work page. */
   readonly loadWorkForm?: () => Promise<WorkItemOpener | WorkItemOpener[]>;
-  /** What the search finds of this feature. It asks for every language. */
+  /**
+   * Loads the feature's entries for the search index. The search calls this once for every
+   * language.
+   */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
-  /** What Learn's library lists of this feature. */
+  /** Loads the entries that the library on the Learn page lists for this feature. */
   readonly loadLearnEntries?: (language: Language) => Promise<readonly LearnEntry[]>;
   /** Called once, when the page starts. */
   readonly onStart?: (shell: Pick<ShellContext, 'app' | 'screen'>) => void;
 }
 
-/** A document that the page's script starts in place of the app. */
+/**
+ * A document that loads the same script as the app but is not the app. If `isOpen` returns true,
+ * `start` runs instead of the app.
+ */
 export interface OtherDocument {
   readonly isOpen: () => boolean;
   readonly start: () => Promise<unknown>;
 }
 
+/** The places in the page where a feature can add a component. */
 export type SlotName =
   | 'aboveHeader'
   | 'belowHeader'
-  /** Rendered only while work is unsaved or in conflict. */
+  /** An alert that is rendered only while the user's work is unsaved or in conflict. */
   | 'workAlert'
   | 'mapOverlay'
-  /** Above everything else on the map. */
+  /** A layer above everything else on the map. */
   | 'mapDialog'
-  /** The bar's controls during the opening. */
+  /** The controls of the bottom bar during the opening (the guided introduction). */
   | 'openingBar'
   | 'barEnd'
-  /** First in the menu of the playground's bar. */
+  /** The first item in the menu of the playground's bottom bar. */
   | 'barMenu'
-  /** After the caption's second line. */
+  /** The place after the caption's second line. */
   | 'captionEnd'
-  /** In free play on a scenario that is no system. */
+  /**
+   * The place below the mode switch. It is shown only in free play, and not for a system (a
+   * scenario modelled on a real service).
+   */
   | 'belowMode'
-  /** A `PageSection` of Teach, below Present. */
+  /** A `PageSection` on the Teach page, below the Present section. */
   | 'teachSection'
-  /** After a panel's title. */
+  /** The place after a panel's title. */
   | 'panelTitle'
   | 'shareSlides'
   | 'dialog';
 
-/** What stands in place of the playground's side column and bar. */
+/**
+ * The components of a stage: a layout, such as a lesson's, that replaces the playground's side
+ * column and bottom bar.
+ */
 export interface StageParts {
   readonly Column: ComponentType;
   readonly Bar: ComponentType;
-  /** This is drawn in the corner of the map. */
+  /** An optional component in the corner of the map. */
   readonly Corner?: ComponentType;
 }
 
-/** What one feature supplies to the rest of the page, which must also work without it. */
+/**
+ * The functions and components that features can supply to the rest of the app. Any of them may be
+ * missing, because a feature can be removed, and the app must still work.
+ */
 export interface Provided {
   readonly openingScript: (seed: number) => Script;
   readonly loadLessonStage: Load<StageParts>;
   readonly loadSystemStage: Load<StageParts>;
-  /** The stage while a demo is being recorded. `recordStory` opens a story as one, or says why it cannot. */
+  /**
+   * Loads the layout that is shown while a demo is being recorded. `recordStory` opens a captioned
+   * run as a recording, and returns the reason if that is not possible.
+   */
   readonly loadRecorderStage: Load<
     StageParts & {
       readonly recordStory: (app: App, story: CaptionedStory) => 'tooLong' | null;
     }
   >;
-  /** What compared runs show in place of the map and the side column. */
+  /**
+   * Loads the components that replace the map and the side column while runs are being compared.
+   */
   readonly loadComparisonStage: Load<{
     readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;
     readonly SharedRequests: ComponentType<{
@@ -100,57 +126,71 @@ export interface Provided {
     }>;
     readonly text: CompareMessages;
   }>;
-  /** Prints the lesson or demo that is playing, one step a page. */
+  /** Prints the lesson or demo that is playing, with one step per page. */
   readonly printSlides: (shell: ShellContext) => void;
-  /** What stands in place of the side column while a protocol is edited. */
+  /** Loads the code editor that replaces the side column while the user edits a protocol. */
   readonly loadCodeColumn: Load<ComponentType>;
   /** Opens a file of any kind, as dropping it on the page does. */
   readonly openFile: (app: App, file: File) => Promise<void>;
   readonly enterPresenterView: (shell: ShellContext) => void;
-  /** Checks a file of histories, and shows the result on its page. */
+  /** Checks the operation histories in a file, and shows the result on the Check a history page. */
   readonly checkHistoryFile: (app: App, file: File) => Promise<void>;
-  /** Shows a history in the notation of textbooks as bars, beside the models that it satisfies. */
+  /**
+   * Opens a history that is written in textbook notation. Its operations are drawn as bars, beside
+   * the consistency models that it satisfies.
+   */
   readonly openTypedHistory: (app: App, text: string) => void;
-  /** Offers the next step to a user who is following the course, and has returned to the plain address. */
+  /**
+   * Suggests the course's next step to a user who has started the course and comes back to the
+   * app's plain URL.
+   */
   readonly offerNextStep: (app: App) => void;
-  /** The stories that the whiteboard lists beside its puzzles. */
+  /** Loads the guided stories that the whiteboard lists beside its puzzles. */
   readonly loadBoardStories: Load<readonly ListedItem[]>;
-  /** Plays the scene that shows what a safeguard prevents, or what a bug breaks. */
+  /** Plays a scripted run that shows what a safeguard prevents, or what a bug breaks. */
   readonly openSafeguardAnswer: (
     shell: ShellContext,
     subject: { readonly safeguard: SafeguardId } | { readonly bug: ScriptedBug },
   ) => void;
-  /** Loads the function that finds the lesson which is playing. */
+  /** Loads a function that looks up the lesson being played. */
   readonly loadLessonFinder: Load<(place: LessonPlace) => Parsed<Lesson>>;
 }
 
-/** Something that the user can open from a list, and that gets a tick once it is done. */
+/** An item that the user can open from a list. The list shows a tick beside it once it is done. */
 export interface ListedItem {
   readonly title: string;
   readonly isDone: (app: App) => boolean;
   readonly open: (app: App) => void;
 }
 
-/** A run up to a moment, in stretches that each end on a caption. */
+/**
+ * A run that is split into consecutive time spans (`stretches`), each of which ends with a caption.
+ */
 export interface CaptionedStory extends Pick<Scenario, 'shown'> {
-  /** With the times and the machines that its faults hit. */
+  /** The run, with each fault resolved to the time and the machines that it actually hit. */
   readonly run: Run;
   readonly title: string;
   readonly stretches: readonly {
     readonly until: Micros;
     readonly sentences: readonly string[];
-    /** The stretch shows this run in place of the story's. */
+    /** If set, this run is shown during the time span instead of the story's main run. */
     readonly replay?: Run | undefined;
   }[];
 }
 
+/** A short text in every language. */
 export type Label = Readonly<Record<Language, string>>;
 
 export interface PanelRecord extends PanelDescriptor {
   readonly id: PanelId;
-  /** Needed if something outside the panel names it. */
+  /**
+   * The panel's title. It is needed only if something outside the panel, such as a menu, shows it.
+   */
   readonly title?: Label;
-  /** Set to fetch it at the user's first touch, so that it opens at once. */
+  /**
+   * Set to download the panel's code on the user's first interaction, so that the panel later opens
+   * without delay.
+   */
   readonly preload?: true;
   readonly load: () => Promise<ComponentType>;
 }
@@ -158,19 +198,25 @@ export interface PanelRecord extends PanelDescriptor {
 export interface PageRecord extends PanelRecord {
   readonly address: string;
   readonly title: Label;
-  /** The line below the title in a menu. */
+  /** A line of description, shown below the title in a menu. */
   readonly hint?: Label;
-  /** The page that links to this one. Without it, the header does. */
+  /** The page that links to this page. A page without a parent is linked from the header. */
   readonly parent?: PanelId;
-  /** Set if no menu offers the page, because it has a button of its own. */
+  /** Set to leave the page out of all menus, because it has its own button. */
   readonly isUnlisted?: true;
-  /** Set if a wide header offers the page's children as a menu, in place of the page. */
+  /**
+   * Set if, on a wide screen, the header shows a menu of this page's child pages instead of a link
+   * to the page.
+   */
   readonly isMenu?: true;
-  /** Without it, Share gives the page's address. */
+  /**
+   * Loads a function that returns what Share offers for this page. By default, Share offers the
+   * page's URL.
+   */
   readonly loadShareContent?: Load<(app: App) => PageContent>;
 }
 
-/** What the user has put on a page, as a link and a file. */
+/** The content that the user has entered on a page, encoded as a link and as a file for sharing. */
 export interface PageContent {
   readonly kind:
     | 'plain'
@@ -182,26 +228,37 @@ export interface PageContent {
     | 'history'
     | 'invalid';
   readonly title?: string | undefined;
-  /** Null if the content is invalid, or too large for a link. */
+  /**
+   * The query and fragment of the link, or null if the content is invalid or too large for a link.
+   */
   readonly link: { readonly query: string; readonly fragment: string } | null;
   readonly file?: { readonly name: string; readonly text: string };
 }
 
 export interface InspectTab {
   readonly name: Label;
-  /** Set if the opening offers the tab too. */
+  /** Set if the tab is also available during the opening (the guided introduction). */
   readonly inOpening?: true;
   readonly views: readonly [InspectView, ...InspectView[]];
 }
 
 export interface InspectView {
-  /** Needed only if the tab has several views. */
+  /** The view's name. It is needed only if the tab has several views. */
   readonly name?: Label;
-  /** The ids by which `openPanel` leads here from elsewhere. Choosing the view opens the first. */
+  /**
+   * The panel ids that open this view when passed to `openPanel`. Selecting the view opens the
+   * first id.
+   */
   readonly panels?: readonly PanelId[];
-  /** It is shown in place of a view of its tab that is not on offer. Otherwise the first view is. */
+  /**
+   * Marks the fallback view, which is shown when the requested view of the same tab is unavailable.
+   * By default, the first view is the fallback.
+   */
   readonly standsIn?: true;
-  /** A view that does not apply to the run gives way to the first of its tab that does. */
+  /**
+   * Returns whether the view applies to the current run. If not, the tab shows another view that
+   * does apply.
+   */
   readonly isAvailable?: (state: State, shell: ShellContext) => boolean;
   readonly load: Load<ComponentType>;
 }
@@ -213,18 +270,23 @@ export type Shortcut = {
   readonly description: Label;
 } & ({ readonly panel: PanelId } | { readonly onPress: (app: App) => void });
 
+/** The reason why a saved item or a file could not be opened. */
 export type OpenProblem = 'unreadable' | 'noRun';
 
+/** Opens saved items and files of certain kinds for the My work page. */
 export interface WorkItemOpener {
   readonly kinds: readonly WorkKind[];
-  /** Without an item, it opens a new one. */
+  /** Opens a saved item, or a new empty item if `item` is omitted. */
   readonly open: (app: App, item?: WorkItem) => OpenProblem | null;
-  /** Null unless `text` is a file of one of `kinds`. */
+  /** Parses the text of a file. Returns null unless the file is of a kind listed in `kinds`. */
   readonly readFile: (text: string) => WorkContent | null;
-  /** Handles a file whose `kind` is one of `kinds`, but which `readFile` refused. */
+  /** Handles a file whose `kind` is listed in `kinds`, but which `readFile` rejected. */
   readonly openInvalidFile?: (app: App, text: string) => OpenProblem | null;
-  /** Opens a file that is not saved work, such as a class list. Returns false if it is not for this form. */
+  /**
+   * Opens a file that is not saved work, such as a class list. Returns false if this opener does
+   * not handle the file.
+   */
   readonly openOtherFile?: (app: App, file: File, text: string) => boolean;
-  /** Returns false if a pasted link's query is not for this form. */
+  /** Opens the query of a pasted link. Returns false if this opener does not handle the query. */
   readonly openQuery?: (app: App, query: URLSearchParams) => boolean;
 }

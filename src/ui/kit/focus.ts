@@ -1,10 +1,20 @@
-/** What components need to know of `ui/shell/access/keep-focus.ts`, which moves the focus on when its control goes. */
+/**
+ * Attributes and helpers for components that cooperate with `ui/shell/access/keep-focus.ts`. That
+ * module moves the keyboard focus to another control when the focused control disappears.
+ */
 
-/** Marks the control that a step asks for. It takes the focus when it appears, if the focus has nowhere else to be. */
+/**
+ * Marks the control that the user is expected to use next. The control gets the focus when it
+ * appears, unless the focus is already on another control.
+ */
 export const TAKES_FOCUS = { 'data-takes-focus': '' } as const;
 
-/** Marks a control that is spent by one press. The focus then goes to the `RESULT`, where a second Enter does nothing. */
+/**
+ * Marks a control that disappears after one press. The focus then moves to the element marked with
+ * `RESULT` rather than to a neighbouring control, so that a second Enter does nothing.
+ */
 export const LEADS_TO_RESULT = { 'data-leads-to-result': '' } as const;
+/** Marks the element that gets the focus after a `LEADS_TO_RESULT` control disappears. */
 export const RESULT = { 'data-focus-result': '' } as const;
 
 export const isShown = (element: Element): boolean =>
@@ -17,9 +27,15 @@ export const canHoldFocus = (element: Element): element is HTMLElement | SVGElem
   element.closest('[inert]') === null &&
   isShown(element);
 
-/** True while no control has the focus: it is on the body, or waits on the part of the page where its control was. */
+/**
+ * Returns true if no control has the focus. The focus is then on the body, or parked on the
+ * container of a control that has disappeared.
+ */
 export const isFocusLost = (): boolean =>
   document.activeElement?.matches('body, [data-focus-waits]') ?? true;
 
-/** An attribute of the root element while the latest key was a clicker's, whose user is not moving the focus. */
+/**
+ * The name of an attribute that is set on the root element while the last key press came from a
+ * presentation remote (clicker). Someone using a clicker is not navigating by keyboard focus.
+ */
 export const BY_CLICKER = 'data-by-clicker';

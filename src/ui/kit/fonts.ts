@@ -1,16 +1,19 @@
 import type { Language } from '../../engine/internal.ts';
 
-/** How long to wait for the fonts before rendering with the system's. */
+/** How long to wait for the web fonts before rendering with system fonts. */
 const LONGEST_WAIT_MS = 3000;
 
 async function load(language: Language): Promise<void> {
   if (language === 'hi') await import('./hindi-font.css');
-  // One character of each font file.
+  // The sample has one character from each font file, so that the browser loads them all.
   const sample = language === 'hi' ? 'a₹अ' : 'a₹';
   await document.fonts.load(`1em ${getComputedStyle(document.body).fontFamily}`, sample);
 }
 
-/** Resolves once text can be measured in the page's own fonts, or they have failed to load. */
+/**
+ * Resolves when the page's web fonts have loaded, so that text can be measured. Also resolves if
+ * they fail or time out.
+ */
 export async function fontsLoaded(language: Language): Promise<void> {
   const late = new Promise((resolve) => setTimeout(resolve, LONGEST_WAIT_MS));
   await Promise.race([load(language), late]).catch(() => undefined);

@@ -4,11 +4,14 @@ import { createStore } from 'zustand/vanilla';
 
 interface Failure {
   readonly retry: () => void;
-  /** False if the page has left the part, and lacks nothing. */
+  /**
+   * True if the failed part is missing from the page. False if the app navigated away from it, for
+   * example by closing its panel.
+   */
   readonly isMissing: boolean;
 }
 
-/** The parts of the page that have thrown. */
+/** A store of the parts of the page that threw an error while rendering. */
 export const failedParts = createStore<{ readonly failures: readonly Failure[] }>(() => ({
   failures: [],
 }));
@@ -16,13 +19,22 @@ export const failedParts = createStore<{ readonly failures: readonly Failure[] }
 interface GuardProps {
   readonly children: ReactNode;
   readonly fallback?: ReactNode;
-  /** A failure is forgotten when this changes. */
+  /**
+   * Identifies the content being shown. When this value changes, the error is cleared and the
+   * children are rendered again.
+   */
   readonly shows?: unknown;
-  /** Leaves the failed part, such as by closing its panel. Returns how to come back. */
+  /**
+   * Navigates away from the failed part, for example by closing its panel. Returns a function that
+   * opens the part again.
+   */
   readonly leave?: () => () => void;
 }
 
-/** An error boundary. Without one, React removes the whole page when any component throws. */
+/**
+ * A React error boundary. Without an error boundary, React unmounts the whole page when any
+ * component throws.
+ */
 export class Guard extends Component<GuardProps, { readonly hasFailed: boolean }> {
   override state = { hasFailed: false };
 

@@ -17,7 +17,7 @@ export function Radio(props: ChoiceProps & { readonly name: string }) {
   return <Checkbox type="radio" {...props} />;
 }
 
-/** More entries than this cannot be taken in at a glance. */
+/** The most entries that a menu should have, so that the user can scan it at a glance. */
 export const MAX_MENU_ENTRIES = 8;
 
 export type Option<T = string> = readonly [value: T, label: string];
@@ -28,7 +28,10 @@ type SelectProps<T> = Omit<ComponentProps<'select'>, 'value' | 'onChange'> & {
   readonly onChange: (value: T) => void;
 };
 
-/** A select that reports the chosen value with its own type, not as a string. */
+/**
+ * Renders a `<select>` that passes the chosen value to `onChange` with its original type, not as a
+ * string.
+ */
 export function Select<T extends string | number>(props: SelectProps<T>) {
   const { options, onChange, children, ...select } = props;
   const choose = (text: string): void => {

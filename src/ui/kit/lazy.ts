@@ -11,18 +11,21 @@ export type Load<Part> = (language: Language, subject?: Subject) => Promise<Part
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/** A lazy-loaded module is cached per language and subject (e.g. rupees), as its text depends on both. */
+/**
+ * Builds the cache key. A chunk is cached per language and subject (what the stored values
+ * represent, such as rupees), because its text depends on both.
+ */
 const cacheKey = (language: Language, subject: Subject): string =>
   JSON.stringify([language, subject]);
 
-function known<Part>(load: Load<Part>, language: Language, subject: Subject): Part | null {
+function cachedChunk<Part>(load: Load<Part>, language: Language, subject: Subject): Part | null {
   return (fetched.get(load)?.get(cacheKey(language, subject)) as Part | undefined) ?? null;
 }
 
-/** The number of parts that are being downloaded. */
+/** A store with the number of chunks that are being downloaded. */
 export const pendingLoads = createStore(() => 0);
 
-async function counted<Part>(loading: Promise<Part>): Promise<Part> {
+async function trackPending<Part>(loading: Promise<Part>): Promise<Part> {
   pendingLoads.setState((count) => count + 1);
   try {
     return await loading;
@@ -37,16 +40,18 @@ export async function preload<Part>(
   language: Language,
   subject: Subject = 'rupees',
 ): Promise<Part> {
-  const part = known(load, language, subject) ?? (await counted(load(language, subject)));
+  const part = cachedChunk(load, language, subject) ?? (await trackPending(load(language, subject)));
   const others = fetched.get(load) ?? new Map<string, unknown>();
   fetched.set(load, others.set(cacheKey(language, subject), part));
   return part;
 }
 
 /**
- * Lazy-loads a part of the UI and returns it, or null until it has loaded. While it reloads after a language change,
- * the old part is returned. If loading fails, `onMissing` is called; change `attempt` to retry. Without
- * `onMissing`, it retries by itself.
+ * Lazy-loads a part of the UI and returns it, or null until it has loaded. During a reload after a
+ * language change, the old part is returned.
+ *
+ * If loading fails, the hook calls `onMissing`, and the caller can retry by changing `attempt`.
+ * Without `onMissing`, the hook retries automatically.
  */
 export function useLazy<Part>(
   load: Load<Part> | null,
@@ -55,7 +60,7 @@ export function useLazy<Part>(
 ): Part | null {
   const { language, words, valueKind = 'rupees' } = useShell();
   const subject = words.subject ?? valueKind;
-  const [part, setPart] = useState(() => load && known(load, language, subject));
+  const [part, setPart] = useState(() => load && cachedChunk(load, language, subject));
   useEffect(() => {
     if (!load) return undefined;
     let wanted = true;

@@ -15,26 +15,36 @@ export interface NumberFieldProps extends Omit<
   readonly max?: number;
   readonly isWhole?: boolean;
   readonly unit?: NumberUnit;
-  /** Stands between the input and its error. */
+  /** Content rendered between the input and its error message. */
   readonly suffix?: ReactNode;
-  /** True if the owner shows why the text is invalid. */
+  /** True if the parent component shows its own error message for invalid text. */
   readonly hasOwnError?: boolean;
   readonly onChange: (value: number) => void;
-  /** Without it, an empty field is invalid. */
+  /** Called when the field is emptied. If this callback is omitted, an empty field is invalid. */
   readonly onEmpty?: () => void;
-  /** Must take back what was reported since the focus came. Without it, the value of that moment is reported again. */
+  /**
+   * Called when the text becomes invalid. The callback must undo every value reported since the
+   * field got the focus. If it is omitted, the field reports the value from before the typing
+   * again.
+   */
   readonly onInvalid?: () => void;
 }
 
 type Problem = 'empty' | 'unread' | 'ambiguous' | 'notWhole' | 'tooSmall' | 'tooLarge';
 
-/** The text as typed, so that "16." is not rewritten to "16". */
+/**
+ * The state of the field while the user types. The raw text is kept, so that "16." is not rewritten
+ * to "16".
+ */
 interface TypedNumber {
   readonly text: string;
   readonly problem: Problem | null;
   /** The field's value before the typing began. */
   readonly before: number | null;
-  /** The field's value after this text was reported. The owner may have rounded it. */
+  /**
+   * The `value` prop after this text was reported. The parent component may have rounded the
+   * number.
+   */
   readonly value?: number | null;
 }
 
@@ -57,7 +67,7 @@ function problemOf(text: string, number: number | null, field: NumberFieldProps)
   return field.isWhole && !Number.isInteger(number) ? 'notWhole' : null;
 }
 
-const shown = (number: number): string =>
+const formatNumber = (number: number): string =>
   number.toLocaleString('en-IN', { maximumFractionDigits: 9 });
 
 function useError(problem: Problem | null, { min, max, unit, value }: NumberFieldProps): string {
@@ -66,16 +76,18 @@ function useError(problem: Problem | null, { min, max, unit, value }: NumberFiel
   const cause = {
     ...text,
     unread: text.unread({ examples: EXAMPLES[unit ?? 'none'] }),
-    tooSmall: text.tooSmall({ limit: shown(min ?? 0) }),
-    tooLarge: text.tooLarge({ limit: shown(max ?? 0) }),
+    tooSmall: text.tooSmall({ limit: formatNumber(min ?? 0) }),
+    tooLarge: text.tooLarge({ limit: formatNumber(max ?? 0) }),
   }[problem];
-  return value === null ? cause : `${cause} ${text.inUse({ value: shown(value) })}`;
+  return value === null ? cause : `${cause} ${text.inUse({ value: formatNumber(value) })}`;
 }
 
 /**
- * Reports each valid number as it is typed, and steps by one with the arrow keys. Invalid text stays, under its cause,
- * and no part of it counts. It is a text input, because `type="number"` drops commas, units and Devanagari digits in
- * silence.
+ * An input for a number. It reports each valid number as the user types, and the arrow keys add or
+ * subtract 1. Invalid text stays in the field with an error message, and any valid prefix that was
+ * already reported is undone.
+ *
+ * This is a text input because `type="number"` silently drops commas, units and Devanagari digits.
  */
 export function NumberField(props: NumberFieldProps) {
   const { value, min, max, isWhole: _, unit = 'none', suffix, hasOwnError, ...rest } = props;
@@ -83,7 +95,8 @@ export function NumberField(props: NumberFieldProps) {
   const errorId = useId();
   const [draft, setDraft] = useState<TypedNumber | null>(null);
   if (draft && !Object.is(draft.value, value)) {
-    // A change that typing did not cause, such as Undo, replaces the text. An owner may take a prefix back late.
+    // If `value` changed for a reason other than typing, such as Undo, discard the typed text. But
+    // keep the text if the parent is only now undoing the valid prefix of invalid text.
     const isTakenBack = draft.problem !== null && draft.value !== null && value === draft.before;
     const isTyped = draft.value === undefined || parseNumber(draft.text, unit) === value;
     setDraft(isTyped || isTakenBack ? { ...draft, value } : null);
@@ -103,7 +116,7 @@ export function NumberField(props: NumberFieldProps) {
     const by = { ArrowUp: 1, ArrowDown: -1 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
-    // Rounded, because 1.1 - 1 is not 0.1 in binary.
+    // Round the result, because 1.1 - 1 is not exactly 0.1 in floating point.
     const next = Number(((value ?? 0) + by).toFixed(9));
     enter(String(Math.min(max ?? Infinity, Math.max(min ?? -Infinity, next))));
   };
@@ -112,10 +125,12 @@ export function NumberField(props: NumberFieldProps) {
   return (
     <>
       <input
-        // A form must not be sent while its field shows one thing and holds another.
+        // Block form submission while the text is invalid, because the stored value then differs
+        // from the text shown.
         ref={(element) => element?.setCustomValidity(error)}
         role="spinbutton"
-        // The decimal keypad of iOS has no minus sign, and no keypad has letters.
+        // Use the full keyboard if the user may need a minus sign, which the iOS decimal keypad
+        // lacks, or letters as in "50k".
         inputMode={unit === 'rupees' || (min ?? 0) < 0 ? 'text' : 'decimal'}
         autoComplete="off"
         spellCheck={false}

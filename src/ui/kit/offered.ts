@@ -1,3 +1,8 @@
+/**
+ * The amounts and transfers that the pay buttons of the on-screen phones offer, and what pressing
+ * those buttons does.
+ */
+
 import type { Scenario } from '../../engine/internal.ts';
 import { CHANGES, focusOf } from '../../app/run/focus.ts';
 import type { StoredValueKind } from '../../app/run/focus.ts';
@@ -15,19 +20,20 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * Payment amounts that the user can pick. The smallest can be paid from one replica's share of a split balance. The
- * largest is more than a card terminal may approve while offline.
+ * The payment amounts offered when a balance is computed as a sum of writes. The smallest can be
+ * paid from one replica's share of a split balance. The largest is more than a card terminal may
+ * approve while offline.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
 const TRANSFERS = [100, 300, 2000, 9000];
-const MOST_PAYEES = 8;
+const MAX_PAYEES = 8;
 const ONE = [1];
 /**
  * Default payment amounts of the first two clients, as indices into the list of amounts. They differ so that replicas
  * on opposite sides of a partition end up with different balances.
  */
-const FIRST = [4, 3];
+const DEFAULT_AMOUNT_INDEXES = [4, 3];
 
 type AppView = Pick<App, 'store' | 'frame'>;
 
@@ -40,8 +46,9 @@ function amountsOfView({ views = [] }: Screen, scenario: Scenario) {
 const sharedAmounts = new WeakMap<Scenario, readonly number[]>();
 
 /**
- * Background traffic needs a large balance. If it shares the phones' wallet, two large amounts are added, so that the
- * phones can overspend it together both early and late in a run.
+ * Adds two large amounts to the list if the phones share their wallet with the background traffic.
+ * Such a wallet has a large balance, and these amounts let the two phones overspend it together,
+ * both early and late in a run.
  */
 function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonly number[] {
   const { key, settings } = focusOf(scenario);
@@ -75,12 +82,12 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   const phones = clients.flatMap(({ key, service }) => (key && service === own.service ? key : []));
   const known = others(phones).toReversed();
   const payees = known.length > 0 ? known : others(Object.keys(services[own.service]!.initial));
-  return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
+  return payees.slice(0, MAX_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
 /**
- * The index of the selected money transfer in `all`. Defaults to the second transfer, or the first if there is only
- * one.
+ * Returns the index of the selected money transfer in `all`. Defaults to the second transfer, or to
+ * the first if there is no second.
  */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
@@ -90,8 +97,8 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
- * The amount on a client's pay button. In the side-by-side view, the default amount is capped at the balance so that
- * the payment is not declined.
+ * Returns the amount on a client's pay button. In the side-by-side view, the default amount is
+ * capped at the balance so that the payment is not declined.
  */
 export function offeredAmount(
   { store, frame }: AppView,
@@ -103,8 +110,8 @@ export function offeredAmount(
   const { valueKind, isSumOfWrites, isFlow } = focusOf(scenario);
   const all = amountsFor({ store }, screen);
   // Use the amount that the user chose only if it is still offered: the unit may have changed since.
-  const chosen = all.find((each) => each === screen.amountByClient[client]);
-  const wanted = chosen ?? all[(FIRST[index] ?? 1) % all.length]!;
+  const chosen = all.find((amount) => amount === screen.amountByClient[client]);
+  const wanted = chosen ?? all[(DEFAULT_AMOUNT_INDEXES[index] ?? 1) % all.length]!;
   const isBalance = valueKind === 'rupees' && !isSumOfWrites && !isFlow;
   if (comparedRuns.length === 0 || chosen !== undefined || !isBalance) return wanted;
   const owner = scenario.clients.find(({ id }) => id === client);
@@ -117,6 +124,10 @@ export function offeredAmount(
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 
+/**
+ * Performs the action of a phone's main button: a read, a transfer or a payment, depending on the
+ * client and the scenario.
+ */
 export function press(
   app: AppView & Pick<App, 'actions'>,
   screen: Screen,

@@ -1,13 +1,19 @@
-/** Asks the service worker to keep the app for offline use, and follows its progress. */
+/** Asks the service worker to cache the app for offline use, and tracks its progress. */
 import { createStore } from 'zustand/vanilla';
 import type { Language } from '../text/load.ts';
 import type { OfflineProgress, OfflineWish } from '../../worker/shared/offline.ts';
 import { keepTrying } from './retry.ts';
 
-/** Null until the service worker has answered. There is none over plain HTTP, or in the single file. */
+/**
+ * A store with the progress of caching the app. It holds null until the service worker has replied,
+ * and stays null where there is no service worker: over plain HTTP, and in the single-file build.
+ */
 export const offlineCopy = createStore<OfflineProgress | null>(() => null);
 
-/** Only Chromium tells. */
+/**
+ * Returns whether the connection is slow or in data-saver mode. Only Chromium reports this, so
+ * other browsers return false.
+ */
 export function isMetered(): boolean {
   const { connection } = navigator as {
     readonly connection?: { readonly saveData?: boolean; readonly effectiveType?: string };
@@ -17,7 +23,8 @@ export function isMetered(): boolean {
 
 async function send(wish: OfflineWish): Promise<void> {
   const { active, installing, waiting } = await navigator.serviceWorker.ready;
-  // A newer build has copied an earlier wish, and will delete this build's cache.
+  // Also send the request to a newer service worker that is installing or waiting. That worker only
+  // knows the earlier request, and it will delete this build's cache.
   (installing ?? waiting)?.postMessage(wish, [new MessageChannel().port2]);
   const { port1, port2 } = new MessageChannel();
   active?.postMessage(wish, [port2]);
@@ -33,7 +40,11 @@ async function send(wish: OfflineWish): Promise<void> {
 
 let stopTrying: (() => void) | undefined;
 
-/** The service worker remembers a wish for the whole, so a later one on a metered line does not undo it. */
+/**
+ * Asks the service worker to cache the app, and retries until that succeeds. `isWhole` asks for the
+ * whole app rather than only the playground. The service worker remembers such a request, so a
+ * later call on a metered connection does not undo it.
+ */
 export function saveForOffline(language: Language, isWhole = !isMetered()): void {
   stopTrying?.();
   stopTrying = keepTrying(() => send({ language, isWhole }));

@@ -9,7 +9,10 @@ import { usePageDrawn } from './use-page-drawn.ts';
 import { usePageView } from './use-page-view.ts';
 import './page.css';
 
-/** A full page below the header. The class `panel` gives its content the same typography as a sheet's. */
+/**
+ * Renders a full page below the header. The class `panel` gives its content the same typography as
+ * a side panel.
+ */
 export function Page(props: {
   readonly title: string;
   readonly introduction?: ReactNode;
@@ -22,7 +25,7 @@ export function Page(props: {
   const isEmbedded = useApp((state) => state.embedded);
   const isPresenting = useScreen((state) => state.isPresenterView);
   const main = useRef<HTMLElement>(null);
-  // With the focus here, a screen reader announces the page and the keyboard scrolls it.
+  // Focus the page, so that a screen reader announces it and the keyboard scrolls it.
   useEffect(() => {
     if (!main.current?.contains(document.activeElement)) main.current?.focus();
   }, []);
@@ -59,10 +62,13 @@ export function Page(props: {
   );
 }
 
-/** Where Escape has a meaning of its own, such as clearing a search. */
+/**
+ * A selector for elements in which Escape already does something else, such as clearing a search.
+ */
 const USES_ESCAPE =
   'dialog, textarea, select, input:not([type=radio], [type=checkbox], [type=file])';
 
+/** Makes Escape close the page and return to the run, unless a panel is open on top of the page. */
 function useEscapeToRun(): void {
   const { openPanel } = useActions();
   const isOnTop = useApp(({ panel, page }) => panel === page);
@@ -77,7 +83,9 @@ function useEscapeToRun(): void {
   }, [isOnTop, openPanel]);
 }
 
-/** Shows the `Panel` of a view as a full page. */
+/**
+ * Wraps a component so that the `Panel` it renders appears as a full page instead of a side panel.
+ */
 export function asPage(View: ComponentType): ComponentType {
   return function PageView() {
     return (
@@ -88,7 +96,7 @@ export function asPage(View: ComponentType): ComponentType {
   };
 }
 
-/** A part of a page, with its heading in the margin. */
+/** Renders a section of a page, with its heading in the margin. */
 export function PageSection(props: {
   readonly id?: string;
   readonly title: string;

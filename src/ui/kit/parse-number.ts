@@ -1,10 +1,20 @@
-/** What a field's number counts. */
+/**
+ * Parses numbers as people type them: with Western or Indian digit grouping, a decimal comma,
+ * Devanagari digits, words such as "lakh", and units such as "ms". The whole text must match, so
+ * that a typing mistake is reported instead of being read as a different number.
+ */
+
+/** The unit of a number field's value. */
 export type NumberUnit = 'none' | 'rupees' | 'rate' | 'percent' | 'kB' | 'ms' | 's' | 'min' | 'h';
 
-/** The words that may follow a number, as alternatives of a pattern, each with its size. */
+/**
+ * The suffixes that may follow a number. Each entry has a regular expression and the factor by
+ * which the suffix multiplies the number.
+ */
 type Sizes = readonly (readonly [words: string, size: number])[];
 
-// Unicode's normal forms write ज़ and ड़ as a letter and a dot, which people often leave out.
+// Unicode normalization writes ज़ and ड़ as a letter plus a dot (U+093C). People often leave the
+// dot out, so it is optional.
 const MULTIPLES: Sizes = [
   ['', 1],
   ['k|thousand|hazaa?r|हज\u093c?ार', 1e3],
@@ -34,37 +44,49 @@ function sizesOf(unit: NumberUnit): Sizes {
   return [['', 1], ...TIMES.map(([words, size]) => [words, size / MICROSECONDS[unit]] as const)];
 }
 
-/** Signs that name the field's own unit, and so change nothing. */
-const SIGNS: Partial<Record<NumberUnit, RegExp>> = {
+/**
+ * Patterns for symbols that only name the field's own unit, such as "₹". They are removed before
+ * parsing.
+ */
+const UNIT_SYMBOLS: Partial<Record<NumberUnit, RegExp>> = {
   rupees: /^(₹|rs\.?|inr|र[ुू]\.?) ?| ?(₹|rs\.?|inr|rupees?|rupaye|रुप(?:ये|ए)|\/-)$/g,
   rate: / ?(\/ ?s(ec)?|[rqt]ps)$/,
   percent: /^% ?/,
 };
 
 const DEVANAGARI_ZERO = 0x966;
-/** Western or Indian grouping: 1,000,000 or 10,00,000, also with spaces. */
+/** Matches Western or Indian digit grouping (1,000,000 or 10,00,000), with commas or spaces. */
 const GROUPED = /^[+-]?[1-9]\d{0,2}([, ]\d\d\d?)*[, ]\d{3}(\.\d*)?$/;
-/** Any other comma is a decimal comma, unless what follows it looks like a group with a digit too many. */
+/**
+ * Matches a number with a decimal comma. A number such as "1,0000" does not match, because it looks
+ * like a thousands group with an extra digit.
+ */
 const DECIMAL_COMMA = /^[+-]?(\d+,\d{0,3}|0?,\d+)$/;
 const PLAIN = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/;
 
-function withPoint(digits: string, unit: NumberUnit): string {
-  // No percentage has thousands, so "99,999" has a decimal comma.
+function normalizeSeparators(digits: string, unit: NumberUnit): string {
+  // A percentage never has a thousands separator, so there the comma in "99,999" is a decimal
+  // comma.
   if (unit !== 'percent' && GROUPED.test(digits)) return digits.replace(/[, ]/g, '');
   return DECIMAL_COMMA.test(digits) ? digits.replace(',', '.') : digits;
 }
 
-/** "12,00" is 12, or 1,200 with its comma misplaced, or 12,000 with a digit missing. */
+/**
+ * Returns whether the comma could mean several things. For example, "12,00" could be 12, or 1,200
+ * with a misplaced comma, or 12,000 with a digit missing.
+ */
 function isAmbiguous(digits: string, unit: NumberUnit): boolean {
   const [, decimals] = /^[+-]?[1-9]\d*,(\d{2,3})$/.exec(digits) ?? [];
   if (decimals === undefined || unit === 'percent' || GROUPED.test(digits)) return false;
-  // Times often have two decimals, but nobody writes them if they are zeros.
+  // For other units, such as times, decimals are common. So only all-zero decimals, which nobody
+  // types on purpose, are ambiguous.
   return unit === 'rupees' || unit === 'rate' || Number(decimals) === 0;
 }
 
 /**
- * Reads the whole text as a number of `unit`, as people type it: "₹1.2 lakh", or "2 s" for 2000 ms. Null if it is none,
- * and 'ambiguous' if its comma could mark decimals or thousands.
+ * Parses the whole text as a number in `unit`, for example "₹1.2 lakh", or "2 s" for 2000 ms.
+ * Returns null if the text is not a number, and 'ambiguous' if its comma could mark either decimals
+ * or thousands.
  */
 export function parseNumber(typed: string, unit: NumberUnit): number | 'ambiguous' | null {
   const text = typed
@@ -74,14 +96,14 @@ export function parseNumber(typed: string, unit: NumberUnit): number | 'ambiguou
     .replace('−', '-')
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(SIGNS[unit] ?? '', '')
+    .replace(UNIT_SYMBOLS[unit] ?? '', '')
     .replace(/^([+-]) /, '$1');
   const [, digits = '', word = ''] = /^(.*\d[.,]?) ?(\D*)$/.exec(text) ?? [];
   const size = sizesOf(unit).find(([words]) => new RegExp(`^(${words})$`).test(word))?.[1];
-  const plain = withPoint(digits, unit);
+  const plain = normalizeSeparators(digits, unit);
   if (size === undefined || !PLAIN.test(plain)) return null;
   if (size === 1 && isAmbiguous(digits, unit)) return 'ambiguous';
-  // Rounded, because 1.1 lakh is not 110,000 in binary.
+  // Round the product, because 1.1 × 100,000 is not exactly 110,000 in floating point.
   const number = size === 1 ? Number(plain) : Number((Number(plain) * size).toPrecision(14));
   return Number.isFinite(number) ? number : null;
 }

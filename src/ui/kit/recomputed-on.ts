@@ -1,6 +1,9 @@
 import { shallow } from 'zustand/vanilla/shallow';
 
-/** A selector that runs `compute` again only when one of its `inputs` has changed. Selectors run on every store update. */
+/**
+ * Creates a memoized selector that calls `compute` again only when one of its `inputs` has changed.
+ * Plain selectors run on every store update.
+ */
 export function recomputedOn<From, Result>(
   inputs: (from: From) => readonly unknown[],
   compute: (from: From) => Result,

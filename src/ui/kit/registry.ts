@@ -1,4 +1,7 @@
-/** The installed features. Code below `features/` finds their parts here, and never imports one. */
+/**
+ * The registry of installed features. Shared code looks up a feature's pages, panels and functions
+ * here, instead of importing the feature.
+ */
 import { registerPanels } from '../../app/state/panels.ts';
 import type { PanelId } from '../../app/state/panels.ts';
 import type { Language } from '../text/load.ts';
@@ -13,7 +16,10 @@ import type {
 
 let installed: readonly Feature[] = [];
 
-/** Call it before the app is created. Modules load earlier than that, so none may read the registry as it loads. */
+/**
+ * Installs the features. Call this before creating the app. Modules are evaluated before this call,
+ * so they must not read the registry at their top level.
+ */
 export function installFeatures(features: readonly Feature[]): void {
   installed = features;
   const tabIds = inspectTabs().flatMap(({ views }) => views.flatMap(({ panels = [] }) => panels));
@@ -41,7 +47,10 @@ export const findPage = (id: PanelId): PageRecord | undefined =>
 export const findPanel = (id: PanelId): PanelRecord | undefined =>
   allPanels().find((panel) => panel.id === id);
 
-/** Without a parent, the pages in the header. Tools adopts a page whose parent is not installed. */
+/**
+ * Returns the pages listed under `parent`, or the header's pages if `parent` is omitted. A page
+ * whose parent is not installed is listed under Tools.
+ */
 export const pagesUnder = (parent?: PanelId): PageRecord[] =>
   allPages().filter(
     (page) =>
@@ -51,6 +60,10 @@ export const pagesUnder = (parent?: PanelId): PageRecord[] =>
 export const panelTitle = (id: PanelId, language: Language): string =>
   findPanel(id)?.title?.[language] ?? '';
 
+/**
+ * Returns the function or component that an installed feature supplies under `name`, or null if no
+ * feature does.
+ */
 export function provided<Name extends keyof Provided>(name: Name): Provided[Name] | null {
   return installed.find(({ provides }) => provides?.[name])?.provides?.[name] ?? null;
 }

@@ -3,6 +3,10 @@ import { useActions, useApp, useMessages } from './context.ts';
 import { inOpening } from '../../app/player/guided.ts';
 import './replay.css';
 
+/**
+ * Shows a progress bar while the worker simulates up to the playhead. Renders nothing at other
+ * times.
+ */
 export function Replaying() {
   const words = useMessages();
   const actions = useActions();

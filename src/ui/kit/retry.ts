@@ -2,8 +2,8 @@ const FIRST_WAIT_MS = 500;
 const LONGEST_WAIT_MS = 30_000;
 
 /**
- * Calls `attempt` until it succeeds: after a wait that doubles each time, or as soon as the device is online again.
- * Returns a function that stops it.
+ * Calls `attempt` until it succeeds. After a failure, it retries after a delay that doubles each
+ * time, or as soon as the device comes back online. Returns a function that cancels the retries.
  */
 export function keepTrying(attempt: () => Promise<unknown>): () => void {
   let wait = FIRST_WAIT_MS;

@@ -13,10 +13,17 @@ export interface FaultSelection {
   readonly fibre: string | null;
 }
 
+/**
+ * The view state of the page, such as the map's zoom and the selected amounts. Nothing in it
+ * affects the simulation.
+ */
 export interface Screen {
   /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
   readonly amountByClient: Readonly<Record<string, number>>;
-  /** The views that the user can pick from in a system. Each shows one key of one service. */
+  /**
+   * The views that the user can choose between in a system (a scenario modelled on a real service).
+   * Each view shows one key of one service.
+   */
   readonly views?: readonly View[] | undefined;
   /** Prices edited by the user, keyed by system name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
@@ -32,31 +39,44 @@ export interface Screen {
     readonly latestPaymentId: number | undefined;
   };
   readonly isPresenterView: boolean;
-  /** True until the screen that the address asks for has loaded. Parts that it does not show should wait. */
+  /**
+   * True until the screen that the URL asks for has loaded. Parts of the page that this screen does
+   * not show should delay their own loading.
+   */
   readonly isFirstScreenLoading: boolean;
-  /** True while a page has its content on screen. */
+  /** True while a full page has rendered its content. */
   readonly isPageDrawn: boolean;
   /** Text that replaces the normal caption, such as a demo's narration or the presenter's current event, or null. */
   readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly isDrawingCut: boolean;
-  /** The cables of the opening's cut that the user has chosen one by one. The last of them makes the cut. */
+  /**
+   * The cables that the user has selected so far for the cut in the opening (the guided
+   * introduction). Selecting the last required cable makes the cut.
+   */
   readonly markedCables: readonly string[];
   readonly faultSelection: FaultSelection;
   /** The host whose value label on the map is highlighted during a demo. */
   readonly highlightedHost: string | null;
-  /** Set while a story is told. The map then leaves out what the story does not use. */
+  /** How the map is simplified while a lesson or demo plays, or null if none is playing. */
   readonly storyMap: StoryMap | null;
   /** Controls that the open panel puts on the map. */
   readonly mapControls?: ReactNode;
-  /** The run only elects, so boards show terms in place of wallets. */
+  /**
+   * True if the run has only leader elections, so that the replicas' labels show election terms
+   * instead of balances.
+   */
   readonly isElectionOnly?: boolean;
-  /** The user has asked the playground's map for heartbeats and terms outside elections too. */
+  /**
+   * True if the user has chosen to see heartbeats and election terms on the playground's map at all
+   * times, not only during elections.
+   */
   readonly showsHeartbeats?: boolean;
-  /** A panel draws the replicas' logs, so the map has none below it. */
+  /** True if an open panel draws the replicas' logs, so that the logs below the map are hidden. */
   readonly hasOwnLogs?: boolean;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
+  /** The title of the lesson, system or other content on screen, or null. */
   readonly subject: string | null;
   /** True while the system on screen is an item of the course. */
   readonly isOnCourse: boolean;
@@ -67,17 +87,27 @@ export interface Screen {
   readonly keyHandlers: Readonly<Record<string, () => void>>;
 }
 
+/**
+ * Settings that simplify the map while a story (a lesson or demo) plays, by hiding what the story
+ * does not use.
+ */
 export interface StoryMap {
   /** The clients that act in the story. */
   readonly clients: readonly string[];
-  /** What the story calls the leader. Null if it never speaks of one. */
+  /** The story's word for the leader, or null if the story never mentions a leader. */
   readonly leaderName: string | null;
-  /** By fibre, the delays without any fault that the story is about. */
+  /**
+   * The normal, fault-free delays that the story discusses, by cable id. The map shows them as tags
+   * on the cables.
+   */
   readonly cableDelays?: CableDelays | undefined;
-  /** The hosts whose labels show a value. If undefined, all do that have one, as far as there is room. */
+  /**
+   * The hosts whose labels show their value. If undefined, every host with a value shows it, as far
+   * as there is room.
+   */
   readonly boards?: readonly string[] | undefined;
   readonly isCompact?: boolean;
-  /** True if the run is the user's, so that the map keeps its Faults button. */
+  /** True if the user controls the run, so that the map keeps its Faults button. */
   readonly offersFaults?: boolean;
   readonly fitAtlas?: (atlas: MapAtlas, scenario: Scenario) => MapAtlas;
 }
@@ -86,6 +116,10 @@ export type CableDelays = Readonly<
   Record<string, { readonly tag: string; readonly isSlow: boolean }>
 >;
 
+/**
+ * Returns the two phones to show: those that the user selected, or else the first phones of the
+ * list.
+ */
 export function shownPhones<T extends { readonly client: string }>(
   { shownClients }: Screen,
   phones: readonly T[],
@@ -93,9 +127,9 @@ export function shownPhones<T extends { readonly client: string }>(
   const [first, second] = shownClients.map((client) =>
     phones.find((phone) => phone.client === client),
   );
-  const one = first ?? phones.find((phone) => phone !== second);
-  const other = second ?? phones.find((phone) => phone !== one);
-  return [one, other].filter((phone) => phone !== undefined);
+  const firstShown = first ?? phones.find((phone) => phone !== second);
+  const secondShown = second ?? phones.find((phone) => phone !== firstShown);
+  return [firstShown, secondShown].filter((phone) => phone !== undefined);
 }
 
 export function createScreen(): StoreApi<Screen> {

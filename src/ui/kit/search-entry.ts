@@ -1,4 +1,7 @@
-/** What a feature offers to the search and to Learn, through `loadSearchEntries` and `loadLearnEntries` of its record. */
+/**
+ * The entries that a feature contributes to the search and to the Learn page, through
+ * `loadSearchEntries` and `loadLearnEntries` in its record.
+ */
 import type { App } from '../../app/state/app.ts';
 import type { ShellContext } from './context.ts';
 
@@ -18,49 +21,66 @@ export type SearchKind =
   | 'system'
   | 'page';
 
-/** Every language must give the same entries with the same parts: a match in one is shown in another. */
+/**
+ * An item that the search can find. All languages must have the same entries with the same parts,
+ * because a match in one language is displayed in another.
+ */
 export interface SearchEntry extends SearchPart {
   readonly kind: SearchKind;
-  /** Unique within its kind. */
+  /** An id that is unique among the entries of the same kind. */
   readonly id: string;
   readonly title: string;
-  /** Set if it opens a run that plays for this long. Finding that out is slow, so it waits until the entry is shown. */
+  /**
+   * Returns the length in seconds of the run that the entry opens, if it opens a run. This is a
+   * function because the length is slow to compute, and is needed only once the entry is shown.
+   */
   readonly runSeconds?: () => number;
-  /** Steps or demos that can be opened directly. An entry is listed once, at the part that fits best. */
+  /**
+   * Steps or demos within the entry that can be opened directly. The results list an entry only
+   * once, with its best-matching part.
+   */
   readonly parts?: readonly SearchPart[];
 }
 
 export interface SearchPart {
-  /** Shown below the title. */
+  /** The text shown below the title. */
   readonly summary: string;
-  /** Further names by which it is found, but which are not shown. */
+  /** Other names that the search matches, but does not show. */
   readonly aliases?: readonly string[];
-  /** Searched, but not shown. */
+  /** Body text that the search matches, but does not show. */
   readonly text?: readonly string[];
-  /** From 1, if the part is a numbered step. */
+  /** The step's number, starting at 1, if the part is a numbered step. */
   readonly step?: number;
   readonly open: (shell: ShellContext) => void;
 }
 
-/** Learn's lists, in their order. One without entries is left out. */
+/** The lists on the Learn page, in display order. An empty list is not shown. */
 export const LEARN_KINDS = ['question', 'database', 'story', 'puzzle'] as const;
 
 export interface LearnEntry extends Pick<SearchEntry, 'id' | 'title' | 'open'> {
   readonly kind: (typeof LEARN_KINDS)[number];
   readonly hint?: string;
-  /** Entries of one topic are folded under it. */
+  /** The heading of the collapsible group in which the entry is listed. */
   readonly topic?: string;
   readonly isDone?: (app: App) => boolean;
 }
 
-/** Long enough that a bare “No.” is followed by its reason. */
+/**
+ * The minimum length of a summary, in characters. It is long enough that a bare “No.” is followed
+ * by its reason.
+ */
 const SHORTEST_SUMMARY = 60;
 
-/** The start of `text`, up to the end of a sentence. */
+/**
+ * Returns the start of `text`, up to the first sentence end after `SHORTEST_SUMMARY` characters.
+ */
 export function firstSentence(text: string): string {
   const end = text.slice(SHORTEST_SUMMARY).search(/[.?।]\s/);
   return end < 0 ? text : text.slice(0, SHORTEST_SUMMARY + end + 1);
 }
 
-/** A `{reading}` has a value only while its run is open. */
+/**
+ * Replaces each `{placeholder}` with an ellipsis. Placeholders have values only while their run is
+ * open.
+ */
 export const withoutPlaceholders = (text: string): string => text.replaceAll(/\{[^{}]*\}/g, '…');

@@ -6,7 +6,10 @@ import { useLazy } from './lazy.ts';
 import type { Load } from './lazy.ts';
 import { installedFeatures } from './registry.ts';
 
-/** What the features put in one place of the screen, in the order of their list. */
+/**
+ * Renders the components that the installed features provide for a named slot, in the order of the
+ * features.
+ */
 export function Slot({ name }: { readonly name: SlotName }) {
   return installedFeatures().map(({ slots }, key) => {
     const component = slots?.[name];
@@ -14,7 +17,7 @@ export function Slot({ name }: { readonly name: SlotName }) {
   });
 }
 
-/** A component whose code is fetched when it is first rendered. */
+/** Creates a component whose code is downloaded when it is first rendered. */
 export function lazyComponent(load: Load<ComponentType>): ComponentType {
   return function Lazy() {
     const component = useLazy(load);

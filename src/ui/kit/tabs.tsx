@@ -1,7 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
 
-/** A strip of tabs that the arrow keys move through. `controls` is the id of their panel. */
+/**
+ * Renders a tab list that supports the arrow keys. `panelId` is the id of the element that shows
+ * the selected tab's content.
+ */
 export function Tabs(props: {
   readonly className: string;
   readonly label: string;
@@ -9,12 +12,16 @@ export function Tabs(props: {
   readonly names: readonly string[];
   readonly selectedIndex: number;
   readonly onSelect: (index: number) => void;
-  /** False for a strip that is part of the screen, and not of a panel that has just opened. */
+  /**
+   * Whether the selected tab takes the focus on mount. Pass false for tabs that are a permanent
+   * part of the screen, rather than part of a panel that has just opened.
+   */
   readonly takesFocus?: boolean;
 }) {
   const { names, selectedIndex, onSelect, takesFocus = true } = props;
   const selectedTab = useRef<HTMLButtonElement>(null);
-  // Also after a link in one tab has led to another, and has gone with its view.
+  // Focus the selected tab. This also restores the focus when a link inside one tab selects another
+  // tab and is itself unmounted.
   useEffect(() => {
     const tab = selectedTab.current;
     if (selectedIndex >= 0 && (takesFocus || tab?.parentElement!.contains(document.activeElement)))

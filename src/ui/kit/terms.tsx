@@ -1,4 +1,10 @@
-/** Makes the first occurrence of each glossary term on a screen a link to its entry. */
+/**
+ * Turns the first occurrence of each glossary term on a screen into a link to its glossary entry.
+ *
+ * This takes two steps. `linkTerms` wraps every occurrence in an `<a>` without an `href`. After
+ * rendering, `relink` walks the DOM and gives an `href` only to the first visible occurrence of
+ * each term.
+ */
 import { Fragment, cloneElement, createElement, isValidElement, useEffect, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { addressOf } from '../../app/state/destinations.ts';
@@ -18,19 +24,19 @@ const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
  */
 export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
   return isOurs && hasPanel('glossary')
-    ? linked(createElement(Fragment, null, node), typeof node === 'string')
+    ? wrapTerms(createElement(Fragment, null, node), typeof node === 'string')
     : node;
 }
 
-function linked(node: ReactNode, isProse: boolean): ReactNode {
+function wrapTerms(node: ReactNode, isProse: boolean): ReactNode {
   if (typeof node === 'string') return isProse ? <Text text={node} /> : node;
-  if (Array.isArray(node)) return node.map((one: ReactNode) => linked(one, isProse));
+  if (Array.isArray(node)) return node.map((child: ReactNode) => wrapTerms(child, isProse));
   if (!isValidElement<{ children?: ReactNode }>(node)) return node;
   const tag = node.type === Fragment ? '' : node.type;
   const { children } = node.props;
   if (typeof tag !== 'string' || NEVER.test(tag) || children === undefined) return node;
   // Pass the children to `cloneElement` as separate arguments, because React would require keys for an array.
-  const inside = [children].flat().map((one) => linked(one, isProse || PROSE.test(tag)));
+  const inside = [children].flat().map((child) => wrapTerms(child, isProse || PROSE.test(tag)));
   return cloneElement(node, undefined, ...inside);
 }
 
@@ -102,19 +108,22 @@ function relinkSoon(): void {
 function relink(): void {
   isDue = false;
   const screens = new Map<Element | null, HTMLElement[]>();
-  for (const one of document.querySelectorAll<HTMLElement>('[data-term]')) {
-    const { term } = one.dataset;
-    const within = one.closest('dialog, details, .page');
+  for (const element of document.querySelectorAll<HTMLElement>('[data-term]')) {
+    const { term } = element.dataset;
+    const within = element.closest('dialog, details, .page');
     const earlier = screens.get(within) ?? [];
-    const isRepeat = earlier.some((it) => it.dataset['term'] === term && isShown(it));
-    screens.set(within, [...earlier, one]);
-    if (one.localName !== 'a' || one === document.activeElement) continue;
-    if (isRepeat || one.closest(UNLINKED)) one.removeAttribute('href');
-    else if (!one.hasAttribute('href'))
-      one.setAttribute('href', `?${addressOf('glossary')}=${term}`);
+    const isRepeat = earlier.some((previous) => previous.dataset['term'] === term && isShown(previous));
+    screens.set(within, [...earlier, element]);
+    if (element.localName !== 'a' || element === document.activeElement) continue;
+    if (isRepeat || element.closest(UNLINKED)) element.removeAttribute('href');
+    else if (!element.hasAttribute('href'))
+      element.setAttribute('href', `?${addressOf('glossary')}=${term}`);
   }
 }
 
-/** False only for a hidden link. Safari before 17.4 lacks `checkVisibility`, so there every link counts as visible. */
-const isShown = (one: HTMLElement): boolean =>
-  one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);
+/**
+ * Returns false only for a hidden link. Safari before 17.4 lacks `checkVisibility`, so there every
+ * link counts as visible.
+ */
+const isShown = (element: HTMLElement): boolean =>
+  element.localName !== 'a' || (element.checkVisibility?.({ visibilityProperty: true }) ?? true);

@@ -2,10 +2,16 @@ import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import { createStore, useStore } from 'zustand';
 import { BREAKPOINTS } from './breakpoints.ts';
 
-/** While the page is laid out for a slide, `view` is a window of the slide's size. */
+/**
+ * A store with the window against which media queries are evaluated. While the page is laid out for
+ * printing slides, `view` is a window of the slide's size. Otherwise it is null, and the real
+ * window is used.
+ */
 export const layoutWindow = createStore<{ readonly view: Window | null }>(() => ({ view: null }));
 
-/** True while the window matches the named media query. Re-renders whenever that changes. */
+/**
+ * Returns whether the window matches the named media query, and re-renders whenever that changes.
+ */
 export function useBreakpoint(name: keyof typeof BREAKPOINTS): boolean {
   const { view } = useStore(layoutWindow);
   const query = useMemo(

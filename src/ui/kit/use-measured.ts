@@ -27,7 +27,7 @@ export function useMeasured<Size>(
   return size;
 }
 
-/** An element's width and font size (`fontSizePx`), in pixels. */
+/** Returns an element's width and font size in pixels, or null if the element is not laid out. */
 export function widthAndFontSize(element: HTMLElement) {
   const width = Math.floor(element.clientWidth);
   const fontSizePx = Number.parseFloat(getComputedStyle(element).fontSize);

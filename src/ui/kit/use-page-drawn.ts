@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { useShell } from './context.ts';
 
-/** Tells the shell that a page has its content on screen. Until then, the shell shows a sign of loading. */
+/** Reports that a page has rendered its content. Until then, the app shows a loading indicator. */
 export function usePageDrawn(isDrawn = true): void {
   const { screen } = useShell();
   useLayoutEffect(() => {

@@ -1,4 +1,8 @@
-/** Keeps a page's open folds, scroll position and focus in the browser's history, and restores them on a return. */
+/**
+ * Saves a page's expanded sections, scroll position and focus in the browser's history entry, and
+ * restores them when the user comes back. A control is identified by its text and its index among
+ * the controls with the same text.
+ */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { entryView, updateEntry } from '../../app/routes/browser-history.ts';
@@ -7,12 +11,12 @@ import type { ControlKey, PageView } from '../../app/state/page.ts';
 const CONTROLS = 'summary, button, a';
 const EXPANDED = 'details[open] > summary, [aria-expanded=true]:not([aria-haspopup])';
 
-const labelled = (main: HTMLElement, label: string): HTMLElement[] =>
-  [...main.querySelectorAll<HTMLElement>(CONTROLS)].filter((one) => one.textContent === label);
+const controlsWithLabel = (main: HTMLElement, label: string): HTMLElement[] =>
+  [...main.querySelectorAll<HTMLElement>(CONTROLS)].filter((control) => control.textContent === label);
 
 function keyOf(main: HTMLElement, control: HTMLElement): ControlKey {
   const label = control.textContent;
-  return [label, labelled(main, label).indexOf(control)];
+  return [label, controlsWithLabel(main, label).indexOf(control)];
 }
 
 function viewOf(main: HTMLElement, pressed: HTMLElement): PageView {
@@ -20,25 +24,28 @@ function viewOf(main: HTMLElement, pressed: HTMLElement): PageView {
     page: main.dataset['page']!,
     scrollTop: main.scrollTop,
     expanded: [...main.querySelectorAll<HTMLElement>(EXPANDED)]
-      // A press on an open fold closes it.
-      .filter((one) => one !== pressed)
-      .map((one) => keyOf(main, one)),
+      // Leave out the pressed control, because this press is about to collapse its section.
+      .filter((control) => control !== pressed)
+      .map((control) => keyOf(main, control)),
     pressed: main.contains(pressed) ? keyOf(main, pressed) : null,
   };
 }
 
-/** False while the control that was pressed has yet to appear. */
-function show(main: HTMLElement, { scrollTop, expanded, pressed }: PageView): boolean {
-  const find = ([label, index]: ControlKey) => labelled(main, label)[index];
+/**
+ * Restores a saved view. Returns false, and does nothing, if the control that was pressed has not
+ * been rendered yet.
+ */
+function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageView): boolean {
+  const find = ([label, index]: ControlKey) => controlsWithLabel(main, label)[index];
   const control = pressed && find(pressed);
   if (pressed && !control) return false;
-  for (const one of expanded.map(find)) {
-    if (one?.localName === 'summary') one.closest('details')!.open = true;
-    else if (one?.getAttribute('aria-expanded') === 'false') one.click();
+  for (const toggle of expanded.map(find)) {
+    if (toggle?.localName === 'summary') toggle.closest('details')!.open = true;
+    else if (toggle?.getAttribute('aria-expanded') === 'false') toggle.click();
   }
   control?.focus({ preventScroll: true });
   main.scrollTop = scrollTop;
-  // What has been expanded may be drawn only after this task.
+  // Scroll again on the next frame, because the expanded sections may not have been rendered yet.
   requestAnimationFrame(() => (main.scrollTop = scrollTop));
   return true;
 }
@@ -51,14 +58,15 @@ export function usePageView(page: RefObject<HTMLElement | null>): void {
     const restore = (): void => {
       if (view?.page !== main.dataset['page']) return observer.disconnect();
       isRestoring = true;
-      if (show(main, view!)) observer.disconnect();
+      if (restoreView(main, view!)) observer.disconnect();
       isRestoring = false;
     };
     const observer = new MutationObserver(restore);
     observer.observe(main, { childList: true, characterData: true, subtree: true });
-    // After the page's own effects, which may focus its first field.
+    // Restore after the page's own effects have run, because they may focus its first field.
     queueMicrotask(restore);
-    // Whatever leaves a page is a click, also from the keyboard, and this hears it first.
+    // Save the view on every click, in the capture phase, before the click can leave the page.
+    // Activating a control with the keyboard also fires a click.
     const remember = ({ target }: Event): void => {
       const pressed = target instanceof Element && target.closest<HTMLElement>(CONTROLS);
       if (isRestoring || !pressed) return;

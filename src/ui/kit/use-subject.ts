@@ -1,6 +1,10 @@
 import { useEffect } from 'react';
 import { useShell } from './context.ts';
 
+/**
+ * Sets the title of the content on screen, and whether that content is part of the course, while
+ * the component is mounted.
+ */
 export function useSubject(subject: string | null, isOnCourse = false): void {
   const { screen } = useShell();
   useEffect(() => {

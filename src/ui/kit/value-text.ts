@@ -1,7 +1,10 @@
 import type { DisplayValue } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 
-/** Formats a key's value: its list or text (`shown`) if that is non-empty, or else its number (`sees`). */
+/**
+ * Formats a key's value. Uses its list or text (`shown`) if that is non-empty, and otherwise its
+ * number (`valueSeen`).
+ */
 export function displayValueText(
   { outcome }: Messages,
   shown: DisplayValue | null,
@@ -11,7 +14,10 @@ export function displayValueText(
   return text === '' ? outcome.sees({ valueSeen }) : text;
 }
 
-/** The text of a replica's map label: `shown` if it is non-empty, otherwise the numeric value `sees`. */
+/**
+ * Returns the short text for a replica's label on the map. Uses `shown` if it is non-empty, and
+ * otherwise the number `valueSeen`.
+ */
 export const signText = (words: Messages, shown: DisplayValue | null, valueSeen: number): string =>
   shown?.items.some((item) => item !== '')
     ? words.map.brief(shown)

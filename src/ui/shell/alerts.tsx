@@ -16,7 +16,8 @@ export function AppAlerts() {
   const { failures } = useStore(failedParts);
   const { reload } = useStore(newerBuild);
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
-  // A reload would lose unsaved work, or interrupt a talk.
+  // Show the alert about unsaved work before any other. Do not offer a reload then, or during a
+  // presentation, because it would lose the work or interrupt the talk.
   if (hasWorkAlert) return <Slot name="workAlert" />;
   if (failures.length > 0) {
     const run = (): void => {
@@ -24,7 +25,8 @@ export function AppAlerts() {
       for (const { retry } of failures) retry();
     };
     const action = { label: words.trouble.reload, run };
-    // While a part is missing, this button is the only way to get it back.
+    // The banner cannot be closed while a part of the page is missing, because its button is the
+    // only way to get that part back.
     const close = failures.some(({ isMissing }) => isMissing) ? undefined : forgetFailures;
     return <Banner message={words.trouble.part} action={action} onClose={close} />;
   }

@@ -15,7 +15,7 @@ import { MainArea } from './main-area.tsx';
 
 interface AppShellProps {
   readonly shell: ShellContext;
-  /** A prop, so that the prerendered first frame can pass a static map. */
+  /** The map. It is a prop so that the prerendered first frame can pass a static map. */
   readonly map: ReactNode;
 }
 

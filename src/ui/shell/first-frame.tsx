@@ -1,4 +1,7 @@
-/** Prerenders the opening's first frame at build time, using the app's own components. */
+/**
+ * Prerenders the first frame of the opening (the guided introduction) at build time, using the
+ * app's own components.
+ */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
@@ -22,14 +25,14 @@ import { guidedAt } from '../../app/player/guided.ts';
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows
  * the closest match.
  */
-const STILLS = [
+const PRERENDERED_MAPS = [
   { id: 'wide-16-9', kind: 'wide', size: { width: 760, height: 616 } },
   { id: 'wide-16-10', kind: 'wide', size: { width: 855, height: 783 } },
   { id: 'phone-tall', kind: 'phone', size: { width: 390, height: 622 } },
   { id: 'phone-short', kind: 'phone', size: { width: 360, height: 420 } },
 ] as const;
 
-function stillShell(): ShellContext {
+function prerenderShell(): ShellContext {
   const openingScript = provided('openingScript');
   const state: State = {
     ...initialState(NOTHING_SAVED, false),
@@ -57,13 +60,17 @@ function stillShell(): ShellContext {
 
 export { outlines } from '../kit/icons/devanagari.ts';
 
+/**
+ * Returns the HTML of the first frame. The Vite plugin in `build/first-frame.ts` puts it into the
+ * page.
+ */
 export function firstFrame(): string {
   installFeatures(FEATURES);
-  const shell = stillShell();
+  const shell = prerenderShell();
   const still = { label: en.app.mapOf, canDraw: false };
   const map = (
     <div className="map-place">
-      {STILLS.map(({ id, kind, size }) => (
+      {PRERENDERED_MAPS.map(({ id, kind, size }) => (
         <div key={id} className="map-place still" data-still={id}>
           <MapStage
             {...still}
@@ -82,6 +89,10 @@ export function firstFrame(): string {
     .join('');
 }
 
+/**
+ * The texts that the build puts into the HTML document: its title, description, no-script message
+ * and preview text.
+ */
 export const head = {
   title: en.app.title,
   description: en.app.description,

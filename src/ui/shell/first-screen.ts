@@ -1,15 +1,22 @@
 /**
- * Gives the screen that the address asks for the whole connection. Browsers share bandwidth equally between requests, so
- * on a slow network every byte that is fetched in advance delays that screen.
+ * Delays background downloads until the screen that the URL asks for has loaded. Browsers share
+ * bandwidth equally between requests, so on a slow network every preloaded byte would delay that
+ * screen.
  */
 import type { DownloadGates } from '../../app/gate.ts';
 import type { ShellContext } from '../kit/context.ts';
 import { pendingLoads } from '../kit/lazy.ts';
 
-/** A part that has just arrived needs a moment to render, and may then ask for another. */
+/**
+ * How long to wait after the last chunk has arrived. A chunk needs a moment to render, and may then
+ * request another chunk.
+ */
 const SETTLE_MS = 50;
 
-/** Opens the gates once the first screen is drawn and its parts have arrived. Call it after the app has started. */
+/**
+ * Opens the `gates`, which hold back other downloads, once the first screen has rendered and its
+ * chunks have arrived. Call this after the app has started.
+ */
 export function watchFirstScreen(
   { app: { store }, screen }: Pick<ShellContext, 'app' | 'screen'>,
   gates: DownloadGates,
@@ -21,7 +28,8 @@ export function watchFirstScreen(
     const { page, summary } = store.getState();
     if (page === null) gates.run.open();
     const isDrawn = page === null ? summary.traceHash !== '' : screen.getState().isPageDrawn;
-    // What the user does must be saved, so a press does not wait for the remaining parts.
+    // Once the user has interacted, do not wait for the remaining chunks, because the code that
+    // saves their work must load.
     if (isDrawn && hasActed) finish();
     else if (isDrawn && pendingLoads.getState() === 0) timer ??= setTimeout(finish, SETTLE_MS);
     else {

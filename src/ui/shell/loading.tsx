@@ -1,8 +1,9 @@
 import { useApp, useMessages, useScreen, useShell } from '../kit/context.ts';
 
-function LoadingSign() {
+function LoadingIndicator() {
   const words = useMessages();
-  // The prerendered page has shown the same sign, which must not disappear while this one waits for its delay.
+  // Skip the indicator's usual delay during the first load. The prerendered page already shows the
+  // same indicator, which would otherwise flicker.
   const isContinued = useScreen((state) => state.isFirstScreenLoading);
   return (
     <progress
@@ -13,23 +14,27 @@ function LoadingSign() {
   );
 }
 
-/** Stands in the empty map until a run's code has arrived. From then on the replay shows its own progress. */
+/**
+ * Shows a loading indicator on the empty map until the run's code has arrived. After that, the
+ * replay shows its own progress bar.
+ */
 export function Loading() {
   const { isPrerendering, isTextLoading } = useShell();
   const isAwaited = useApp(
     ({ seekStatus, simulatedUntil }) => seekStatus === 'blank' && simulatedUntil === 0,
   );
-  return (isPrerendering || isTextLoading || isAwaited) && <LoadingSign />;
+  return (isPrerendering || isTextLoading || isAwaited) && <LoadingIndicator />;
 }
 
-/** Stands in place of a page until the page has drawn its content. */
+/** Shows a loading indicator in place of a page until the page has rendered its content. */
 export function PageLoading() {
   const words = useMessages();
   if (useScreen((state) => state.isPageDrawn)) return null;
-  // Screen readers find content by its landmark, and the page's own may not exist yet.
+  // Wrap the indicator in a landmark, because screen readers find content by landmarks and the
+  // page's own may not exist yet.
   return (
     <section className="page-loading" aria-label={words.app.loading}>
-      <LoadingSign />
+      <LoadingIndicator />
     </section>
   );
 }

@@ -16,7 +16,7 @@ import { Trouble } from './trouble.tsx';
 import { Loading } from './loading.tsx';
 import { useStage } from './use-stage.tsx';
 
-/** Leaves side by side for one run, and returns the way back. */
+/** Closes the side-by-side comparison. Returns a function that reopens it. */
 function stopComparing({ comparedApps, actions }: ShellContext['app']) {
   const compared = comparedApps().map(({ store }) => store.getState());
   actions.compare([]);
@@ -37,14 +37,17 @@ export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hi
   );
   const comparison = comparing ? loadedComparison : null;
   const { kind, isLoading, column, corner, barControls, ownBar } = useStage(comparison !== null);
-  // Inspect points at replicas and messages on the map, so it brings the map back.
+  // A step may hide the map, but an open modeless panel such as Inspect shows it again, because
+  // that panel points at replicas and messages on the map.
   const hidesMap = useApp(({ guided, panel }) => guided?.step.hidesMap && !isModeless(panel));
-  // An address that opens a page should not wait for the layout of a map behind it.
+  // Do not render the map until it is first visible, so that a URL that opens a full page does not
+  // wait for the map's layout.
   const [wasShown, setWasShown] = useState(!hidden);
   if (!hidden && !wasShown) setWasShown(true);
-  // Nor should it wait for the code of the column and the bar.
+  // For the same reason, postpone loading the side column and the bottom bar.
   const isPostponed = useScreen((state) => state.isFirstScreenLoading) && !wasShown;
-  // A part that has failed gets another try when the screen shows something else.
+  // Reset the error boundaries when the screen's content changes, so that a part that threw is
+  // rendered again.
   const shown = [kind, isLoading, comparing].join();
   const place = (
     <div className="map">

@@ -1,21 +1,30 @@
+/** Detects that a newer build of the app has been deployed, and offers the user a reload. */
+
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 
-/** `reload` is set while a newer build is ready. */
+/** A store whose `reload` function is set while a newer build is ready. */
 export const newerBuild = createStore<{ readonly reload: (() => void) | null }>(() => ({
   reload: null,
 }));
 
-/** Set across a reload that did not wait for the newer service worker. */
+/**
+ * The key of a per-tab flag that survives a reload. It is set if the user accepted an update and
+ * the page reloaded before the new service worker had activated.
+ */
 const ACCEPTED = 'cap-local-update';
-/** Chromium holds a service worker back for 30 s if a request wakes its predecessor just as that stops. */
-const PATIENCE_MS = 1500;
+/**
+ * How long to wait for the new service worker to activate before reloading anyway. Chromium delays
+ * the activation by 30 s if a request wakes the old worker just as it is stopping.
+ */
+const ACTIVATION_TIMEOUT_MS = 1500;
 
 export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   const workers = navigator.serviceWorker;
   let { controller } = workers;
   const registration = await workers.ready;
-  // This page is already of that worker's build.
+  // If the user has just accepted the update, this page already runs the waiting worker's build, so
+  // do not offer it again.
   const accepted = tabStorage.getItem(ACCEPTED) && registration.waiting;
   tabStorage.removeItem(ACCEPTED);
   const reload = (): void => {
@@ -30,7 +39,7 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
       if (waiting.state !== 'installed') return;
       tabStorage.setItem(ACCEPTED, '1');
       location.reload();
-    }, PATIENCE_MS);
+    }, ACTIVATION_TIMEOUT_MS);
   };
   const check = (): void => {
     if (registration.waiting && registration.waiting !== accepted) newerBuild.setState({ reload });
@@ -39,17 +48,19 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   check();
   registration.addEventListener('updatefound', check);
   workers.addEventListener('controllerchange', () => {
-    // Another tab accepted the offer. A page's first controller is its own build.
+    // The controller changes when another tab accepts the update, so offer a reload here too.
+    // Ignore the page's first controller, which belongs to the page's own build.
     if (controller && workers.controller !== accepted) newerBuild.setState({ reload });
     ({ controller } = workers);
   });
-  // The browser looks for a new build only on navigation, and a tab may stay open for weeks.
+  // Check for a new build whenever the tab becomes visible. The browser checks only on navigation,
+  // and a tab may stay open for weeks.
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) registration.update().catch(() => undefined);
   });
 }
 
-/** True if the site has other scripts than this page has. */
+/** Returns whether the deployed site has different scripts from those of this page. */
 async function isReplaced(): Promise<boolean> {
   const own = document.querySelector('script[type="importmap"]')?.textContent;
   if (!own) return false;
@@ -57,13 +68,18 @@ async function isReplaced(): Promise<boolean> {
   return JSON.stringify(deployed) !== JSON.stringify(JSON.parse(own));
 }
 
-/** A deploy removes the scripts that an open page has yet to load. Then only a reload helps, and it is offered. */
+/**
+ * Offers a reload if a script fails to load because a new build was deployed. A deploy removes the
+ * old scripts, including those that an open page has not loaded yet.
+ */
 export function watchForDeploy({ store }: App): void {
   async function check(): Promise<void> {
     if (!(await isReplaced())) return;
     const registration = await navigator.serviceWorker?.getRegistration();
     await registration?.update();
-    // An older service worker would serve the old page again. Its successor is offered once it is installed.
+    // Offer the reload now only if no new service worker is pending, because the old worker would
+    // serve the old page again. Otherwise `watchForNewerBuild` offers it once the new worker is
+    // installed.
     if (!registration?.installing && !registration?.waiting)
       newerBuild.setState({ reload: () => location.reload() });
     if (store.getState().notice?.key === 'notFetched') store.setState({ notice: null });
@@ -75,7 +91,8 @@ export function watchForDeploy({ store }: App): void {
       .finally(() => (checking = null));
   };
   addEventListener('vite:preloadError', onFailure);
-  // A worker's scripts are not fetched by the page's loader.
+  // Also watch the store's errors, because a Web Worker's scripts do not go through the page's
+  // loader and so fire no `vite:preloadError`.
   store.subscribe(({ notice, fatalError }, before) => {
     const isNew = notice !== before.notice || fatalError !== before.fatalError;
     if (isNew && (fatalError || notice?.key === 'notFetched')) onFailure();

@@ -5,7 +5,10 @@ import { loadOf } from '../panel-host.tsx';
 import { Toast } from '../toast/toast.tsx';
 import { PageLoading } from './loading.tsx';
 
-/** A notice that is about the run waits until the run is on screen again. */
+/**
+ * Returns whether there is a notice to show on a full page. Notices about the run are held back
+ * until the run is on screen again.
+ */
 const hasPageNotice = ({ notice }: State): boolean =>
   notice !== null && notice.action === undefined && notice.key !== 'restored';
 

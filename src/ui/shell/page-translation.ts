@@ -1,24 +1,33 @@
 /**
- * Lets React work in a page that the browser has translated. Chrome and Edge replace text nodes by `<font>` elements;
- * React would then update nodes that nobody sees, and throw when it removes one. So before React changes an element's
- * children, they are put back as React left them, and the browser translates them anew.
+ * Keeps React working in a page that the browser has translated.
+ *
+ * Chrome and Edge replace text nodes with `<font>` elements. React would then update nodes that are
+ * no longer in the page, and throw when it tries to remove them. So a MutationObserver records the
+ * original children of each translated element. Just before React changes that element's children,
+ * the originals are put back, and the browser then translates them again.
  */
 
 interface Original {
   readonly children: readonly Node[];
-  /** Of the text nodes that the translator merged with their neighbours. */
+  /** The original values of the text nodes that the translator merged with their neighbours. */
   readonly values: ReadonlyMap<Node, string | null>;
 }
 
 const originals = new WeakMap<Node, Original>();
-/** The element that a replaced text node belongs in. */
+/** Maps each replaced text node to its original parent. */
 const parents = new WeakMap<Node, Node>();
 
-/** The app renders none. */
+/**
+ * Returns whether a node was inserted by the translator. The app itself never renders a `<font>`
+ * element.
+ */
 const isFont = (node: Node): boolean => node.nodeName === 'FONT';
 const isTranslated = (parent: Node): boolean => [...parent.childNodes].some(isFont);
 
-/** Undoes the translator's changes, latest first, on a copy of the list of children. */
+/**
+ * Returns an element's children as they were before the translation, by undoing the recorded
+ * changes in reverse order on a copy of the list.
+ */
 function childrenBefore(parent: Node, changes: readonly MutationRecord[]): Node[] {
   const children: Node[] = [...parent.childNodes];
   for (const { previousSibling, addedNodes, removedNodes } of changes.toReversed())
@@ -30,20 +39,23 @@ function restore(parent: Node | undefined): void {
   const original = parent && originals.get(parent);
   if (!original) return;
   originals.delete(parent);
-  // React has replaced the element's whole text since.
+  // There is nothing to restore if React has since replaced the element's whole text.
   if (!isTranslated(parent)) return;
   const { children, values } = original;
   for (const child of Array.from(parent.childNodes)) if (!children.includes(child)) child.remove();
   for (const [at, child] of children.entries()) {
     if (values.has(child)) child.nodeValue = values.get(child)!;
-    // An element that is in its place is not moved, since it would lose the focus.
+    // Do not move a child that is already in the right position, because it would lose the focus.
     if (parent.childNodes[at] !== child) parent.insertBefore(child, parent.childNodes[at] ?? null);
   }
 }
 
 let isIntercepting = false;
 
-/** Wraps the four calls by which React changes children. A page that is never translated is spared this. */
+/**
+ * Patches the four DOM operations with which React changes children, so that they first restore the
+ * originals. This is done only once a translation has been detected.
+ */
 function intercept(): void {
   if (isIntercepting) return;
   isIntercepting = true;
@@ -81,7 +93,8 @@ function onChanges(records: readonly MutationRecord[]): void {
   }
   for (const [parent, changes] of translated) {
     const children = childrenBefore(parent, changes);
-    // A second translation finds the first one's elements.
+    // Skip an element that was already translated, because its previous children are the earlier
+    // translation and not React's nodes.
     if (children.some(isFont)) continue;
     originals.set(parent, { children, values });
     for (const child of children) parents.set(child, parent);

@@ -15,7 +15,7 @@ import { loadPanels } from '../text/panels/load.ts';
 import { loadProof } from '../proof/text/load.ts';
 import { loadShare } from '../share/text/load.ts';
 
-/** Fetches what users tend to open first. */
+/** Preloads the code and text of the panels and views that users tend to open first. */
 export async function fetchPanels(language: Language): Promise<void> {
   await Promise.all([
     runCaptions.load(),

@@ -1,7 +1,7 @@
 /** Shrinks markup by defining each repeated SVG path once and referring to it with <use>. */
 
 /** Only SVG paths of at least this many characters are shared. For shorter ones, a <use> element would save nothing. */
-const WORTH_SHARING = 60;
+const MIN_SHARED_LENGTH = 60;
 const MAP = /<svg class="map-layer"[^>]*>/;
 const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
@@ -13,7 +13,7 @@ export function sharePaths(markup: string, part: number): string {
   for (const [, , d = ''] of markup.matchAll(PATH)) times.set(d, (times.get(d) ?? 0) + 1);
   const ids = new Map<string, string>();
   for (const [d, n] of times) {
-    if (n > 1 && d.length >= WORTH_SHARING) ids.set(d, `p${part}-${ids.size}`);
+    if (n > 1 && d.length >= MIN_SHARED_LENGTH) ids.set(d, `p${part}-${ids.size}`);
   }
   const used = markup.replaceAll(PATH, (path: string, before: string, d: string, after: string) => {
     const id = ids.get(d);

@@ -10,7 +10,9 @@ import { Phones } from '../phones/phones.tsx';
 import { Top } from '../top/top.tsx';
 import { VerdictPlace } from '../verdict/verdict-place.tsx';
 
-/** The column of the opening and the playground. */
+/**
+ * Renders the column beside the map, for the opening (the guided introduction) and the playground.
+ */
 export function SideColumn() {
   const { words, system } = useShell();
   const isLive = !useApp(inOpening);

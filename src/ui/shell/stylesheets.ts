@@ -1,7 +1,7 @@
-/** Fetches a failed stylesheet again. Neither the browser nor Vite's loader asks twice for one. */
+/** Retries stylesheets that failed to load. Neither the browser nor Vite's loader does that. */
 import { keepTrying } from '../kit/retry.ts';
 
-/** After this many retries the code that waits for the stylesheet goes on without it. */
+/** After this many failed retries, code that is waiting for the stylesheet continues without it. */
 const AWAITED_RETRIES = 3;
 
 const retries = new WeakSet<Node>();
@@ -16,7 +16,7 @@ function fetchAgain(link: HTMLLinkElement): void {
       await new Promise((resolve, reject) => {
         copy.addEventListener('load', resolve);
         copy.addEventListener('error', reject);
-        // The same position keeps the order of the cascade.
+        // Insert the copy at the same position, to preserve the order of the cascade.
         link.after(copy);
       });
       release();
@@ -28,7 +28,10 @@ function fetchAgain(link: HTMLLinkElement): void {
   });
 }
 
-/** Depending on the browser, a failed stylesheet is missing, empty or unreadable. */
+/**
+ * Returns whether a stylesheet has loaded. Depending on the browser, a failed stylesheet is
+ * missing, is empty, or throws when it is read.
+ */
 function hasRules({ sheet }: HTMLLinkElement): boolean {
   try {
     return sheet !== null && sheet.cssRules.length > 0;
@@ -37,7 +40,10 @@ function hasRules({ sheet }: HTMLLinkElement): boolean {
   }
 }
 
-/** Call it before anything is lazy-loaded: the stylesheets of the HTML have then either arrived or failed. */
+/**
+ * Starts retrying failed stylesheets. Call this before anything is lazy-loaded, when every
+ * stylesheet in the HTML has either loaded or failed.
+ */
 export function retryStylesheets(): void {
   for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]'))
     if (!hasRules(link)) fetchAgain(link);
@@ -45,7 +51,7 @@ export function retryStylesheets(): void {
     const { target } = event;
     if (!(target instanceof HTMLLinkElement) || target.rel !== 'stylesheet' || retries.has(target))
       return;
-    // Vite's loader must not hear of the failure, so that it waits for the retry.
+    // Hide the failure from Vite's loader, so that it keeps waiting until the retry succeeds.
     event.stopPropagation();
     fetchAgain(target);
   };

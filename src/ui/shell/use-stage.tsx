@@ -1,4 +1,7 @@
-/** Decides what surrounds the map, and loads it. */
+/**
+ * Chooses and loads the stage: the side column, bottom bar and corner controls around the map.
+ * Lessons, systems, the recorder and the code editor each have their own.
+ */
 import { createElement, useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
 import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
@@ -16,12 +19,15 @@ type StageKind = 'opening' | 'lesson' | 'recording' | 'code' | 'system' | 'playg
 
 interface Stage {
   readonly kind: StageKind;
-  /** While this is true, the playground's parts hold the place of the stage's own. */
+  /**
+   * True while the stage's components are loading. The playground's components are shown in the
+   * meantime.
+   */
   readonly isLoading: boolean;
   readonly column: ReactNode;
   readonly corner: ReactNode;
   readonly barControls: ReactNode;
-  /** Replaces the usual bar and its controls. */
+  /** A bottom bar that replaces the usual bar and its controls. */
   readonly ownBar?: ReactNode;
 }
 
@@ -36,7 +42,10 @@ function kindOf(state: State, hasSystem: boolean): StageKind {
   return hasSystem ? 'system' : 'playground';
 }
 
-/** `isCompared`: compared runs stand in the place of a system's column, and have the playground's bar. */
+/**
+ * Returns the components to show around the map. If `isCompared` is true, a system's own column and
+ * bar are not used, because the compared runs replace the column and use the playground's bar.
+ */
 export function useStage(isCompared: boolean): Stage {
   const { system } = useShell();
   const { reportPanelLoadFailure } = useActions();

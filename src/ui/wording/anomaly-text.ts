@@ -4,7 +4,10 @@ import { personName } from '../text/names.ts';
 import { evidenceContext, violationText } from './evidence.ts';
 import { amountAsked } from './phone-text.ts';
 
-/** One sentence on what an anomalous request was told, and what it should have seen. */
+/**
+ * Returns one sentence that says what an anomalous request returned, and what it should have
+ * returned.
+ */
 export function anomalyText(words: Messages, scenario: Scenario, request: JudgedRequest): string {
   const { outcome, client, record, missedWrite, shouldBe, violation, isAtRisk } = request;
   const { witnesses = [] } = request;
@@ -15,7 +18,8 @@ export function anomalyText(words: Messages, scenario: Scenario, request: Judged
   if (isAtRisk) return verdict.atRisk({ writerName: readerName });
   if (outcome === 'lostWrite')
     return verdict.lost({ writerName: readerName, amount: amountAsked(record) });
-  // The balance that the missed payment left is the right one only if the answer lacks nothing else.
+  // The balance after the missed payment is the correct answer only if no other write is missing
+  // too. If more is missing, state the correct balance explicitly.
   const lacksMore = shouldBe !== undefined && shouldBe !== missedWrite?.data;
   if (missedWrite && lacksMore && (outcome === 'staleRead' || !violation)) {
     return verdict.lacks({

@@ -1,4 +1,7 @@
-/** Sentences about calls between services, which the event log and the diagram's arrows share. */
+/**
+ * Builds the sentences about calls between services. The event log and the diagram's arrows both
+ * use them.
+ */
 import type { CallNote, OperationId, OperationRecord } from '../../engine/internal.ts';
 import { placeName } from '../text/names.ts';
 import type { SentenceParts, TextContext } from './parts.ts';

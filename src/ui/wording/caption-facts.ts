@@ -1,4 +1,7 @@
-/** What the captions of a run need to know about its faults and sides. */
+/**
+ * Helpers that derive the facts a caption needs, such as which hosts work and which side of a
+ * partition has a majority.
+ */
 import type { Availability } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
@@ -10,19 +13,26 @@ import { hasVoterMajority, mainService } from '../../worker/shared/groups.ts';
 import { sideId, sideName } from './sides.ts';
 import { sumAvailability } from './figures.ts';
 
+/** The parts of the app's state from which a run's caption is built. */
 export type CaptionedRun = Pick<
   State,
   'summary' | 'mode' | 'scenario' | 'run' | 'playhead' | 'lock'
 > &
   Partial<Pick<State, 'showWholeRun'>>;
 
-/** The line stands on its own, because only runs of plain wallets show the headline. */
+/**
+ * A caption's headline and its second line. The line must make sense alone, because the headline is
+ * shown only for runs with plain wallets.
+ */
 export type Headlined = readonly [headline: string, line: string];
 
-/** This many requests without one answer are more than an election costs. */
+/**
+ * The number of consecutive unanswered requests that counts as an outage. An ordinary leader
+ * election fails fewer requests than this.
+ */
 export const LEAST_FOR_OUTAGE = 15;
 
-/** The characters that fit on one line of a phone. */
+/** The number of characters that fit on one line on a phone. */
 export const HEADLINE_LENGTH = 40;
 
 /** Returns the side of the partition whose live hosts form a majority, if any. */
@@ -39,25 +49,34 @@ export const without = (hosts: readonly string[], out: readonly string[]): reado
 export const workingHosts = ({ scenario, summary }: CaptionedRun): readonly string[] =>
   without(mainService(scenario).hosts, summary.downHosts);
 
-/** The sides on which the data on display has a working replica. Other services' machines make no side for it. */
+/**
+ * Returns the sides of the partition that have a working replica of the displayed data. A side with
+ * only other services' hosts does not count.
+ */
 export function workingSides({ scenario, summary }: CaptionedRun): readonly Group[] {
   const own = [mainService(scenario), ...shardsOf(scenario)].flatMap(({ hosts }) => hosts);
   const working = without(own, summary.downHosts);
   return summary.groups.filter(({ hosts }) => hosts.some((host) => working.includes(host)));
 }
 
-/** What each working replica cannot answer for want of a quorum. */
+/** Returns, for each working replica, which requests it refuses because it has no quorum. */
 export const refusalsOf = (state: CaptionedRun) =>
   workingHosts(state).map((host) => state.summary.refusedByHost?.[host]);
 
-/** The requests to working replicas since the latest fault or repair. */
+/**
+ * Returns how many requests to working replicas have finished, and how many were answered, since
+ * the latest fault or repair.
+ */
 export const sinceLatestFault = ({ summary }: Pick<CaptionedRun, 'summary'>): Availability =>
   sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
 
 export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summary'>): boolean =>
   outcomes.window.kind === 'fault' && outcomes.window.until !== null;
 
-/** True if many requests, and no answer, have followed the latest fault or a later change of a delay or a loss. */
+/**
+ * Returns whether enough requests have failed, with none answered, to call it an outage. The count
+ * starts at the latest fault, or at a later change of a delay or loss rate.
+ */
 export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
   const { series, faultsChangedAt } = summary;
   const answeredAt = series.findLast(({ answered }) => answered > 0)?.at ?? -1;
@@ -75,13 +94,13 @@ export const namesOf = (words: Messages, hosts: readonly string[]): string =>
     words.and,
   );
 
-/** The most hosts that a line has room to name. */
-const MOST_NAMES = 3;
+/** The maximum number of hosts that one line of a caption names. */
+const MAX_NAMES = 3;
 
-/** Hosts as the subject of a sentence: their names or, if there are many, their number. */
+/** Formats hosts as the subject of a sentence: their names or, if there are many, their number. */
 export const subjectOf = (words: Messages, hosts: readonly string[]) => ({
   names:
-    hosts.length > MOST_NAMES
+    hosts.length > MAX_NAMES
       ? words.caption.replicas({ replicaCount: hosts.length })
       : namesOf(words, hosts),
   isPlural: hosts.length > 1,

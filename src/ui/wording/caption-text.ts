@@ -1,4 +1,7 @@
-/** The parts of captions that the opening needs too. */
+/**
+ * Basic helpers for captions. They are in their own module because the opening (the guided
+ * introduction) needs them too.
+ */
 import type { Mode, Scenario } from '../../engine/internal.ts';
 import { levelsOf } from '../../worker/shared/groups.ts';
 import type { QuorumNeed } from '../../worker/shared/groups.ts';
@@ -12,8 +15,10 @@ export const plainCaption = (main: string, secondLine: string | null = null): Ca
   secondLine,
 });
 
-/** A headline has no full stop on screen, but needs one to be spoken. */
-/** The second line is a statement of its own, so that a line which stays is not spoken again with the other. */
+/**
+ * Returns a caption's text for screen readers. The second line is a separate paragraph, so that it
+ * is not repeated when only the first line changes, and vice versa.
+ */
 export const spokenCaption = ({ main, aside, secondLine }: CaptionText): string =>
   `${main} ${aside ?? ''}\n${secondLine ?? ''}`.trim();
 

@@ -5,7 +5,10 @@ import type { Messages } from '../text/en.ts';
 import { homeName, placeName } from '../text/names.ts';
 import { livesAsDrawn } from './map-choice.ts';
 
-/** Names a client's home: a neighbourhood for the opening's clients, otherwise the site's name. */
+/**
+ * Returns the name of a client's home: a neighbourhood for the built-in clients of the
+ * introduction, and otherwise the site's name.
+ */
 export const homeOf = (words: Messages, client: ClientSettings): string =>
   livesAsDrawn(client) ? homeName(words, client.id, client.site) : placeName(words, client.site);
 
@@ -33,7 +36,10 @@ export function whereIs(
   return { movedToHost, place: who ? homeOf(words, who) : '' };
 }
 
-/** The host that a client would use if dragged to `place`. Null if its service has no replica there. */
+/**
+ * Returns the host that a client would use if it were dragged to `place`, or null if its service
+ * has no replica there.
+ */
 export function hostAt(
   { scenario }: Pick<State, 'scenario'>,
   client: string,
@@ -45,14 +51,14 @@ export function hostAt(
   if (serving.includes(place)) return place;
   if (place === who.site) return who.host;
   const inCity = serving.filter((id) => {
-    const host = scenario.hosts.find((one) => one.id === id);
-    const site = scenario.sites.find((one) => one.id === host?.site);
+    const host = scenario.hosts.find((candidate) => candidate.id === id);
+    const site = scenario.sites.find((candidate) => candidate.id === host?.site);
     return site !== undefined && (site.id === place || site.region === place);
   });
   return inCity.includes(who.host) ? who.host : (inCity[0] ?? null);
 }
 
-/** The host that a client sends its requests to now. */
+/** Returns the host that a client currently sends its requests to. */
 export const hostInUse = (
   { scenario, summary: { faults } }: Pick<State, 'scenario' | 'summary'>,
   client: string,
@@ -62,7 +68,10 @@ export const hostInUse = (
   scenario.clients.find(({ id }) => id === client)?.host ??
   '';
 
-/** The side of the partition that a site is on. Undefined if there is no partition, or no host on that side. */
+/**
+ * Returns the side of the partition that a site is on, or undefined if there is no partition or no
+ * host on that side.
+ */
 export const sideOfSite = (
   { scenario, summary: { groups, cutPositions } }: Pick<State, 'scenario' | 'summary'>,
   site = '',

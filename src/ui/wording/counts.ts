@@ -3,7 +3,10 @@ import type { State } from '../../app/state/state.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';
 import { rivalsAmong } from './evidence.ts';
 
-/** Ids of the operations that the checker flagged, plus all other payments in the same double spend. */
+/**
+ * Returns the ids of the operations that the checker flagged, plus all other payments in the same
+ * double spend.
+ */
 export function violatingOperationIds({ summary }: Pick<State, 'summary'>): readonly number[] {
   const { operations, violations } = summary;
   const rivals = rivalsAmong(operations, violations).map(({ id }) => id);

@@ -1,3 +1,8 @@
+/**
+ * Explains a linearizability violation in words, using the operations that the checker gave as
+ * evidence.
+ */
+
 import { isServed } from '../../engine/internal.ts';
 import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../../engine/internal.ts';
 import type { ReplyCounts } from '../../app/run/recounts.ts';
@@ -64,7 +69,7 @@ export function clientName(
   return personName(words, scenario.clients[operation.client]?.id ?? '');
 }
 
-/** The account balance that `version` holds, or null if no reply reported it. */
+/** Returns the account balance that `version` holds, or null if no reply reported it. */
 export function dataOf({ operations }: EvidenceContext, version: number): number | null {
   const writer = operations.get(version);
   if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;
@@ -193,7 +198,10 @@ export function operationsWithReplies(
   return operations.filter(isServed);
 }
 
-/** Puts one key's operations in a serial order by version. Null if the versions do not form one chain. */
+/**
+ * Puts one key's operations in a serial order by version. Returns null if the versions do not form
+ * a single chain.
+ */
 export function sequentialOrder(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] | null {
@@ -218,6 +226,7 @@ export function sequentialOrder(
   return order.length === answers.length ? order : null;
 }
 
+/** Returns the headline for a verdict that has no violation to describe. */
 export function plainHeadline(
   { verdict: text }: Messages,
   verdict: Verdict,

@@ -1,14 +1,20 @@
-/** Decides when a balance is called wrong. The meter, the phones and the map all ask here, so that they agree. */
+/**
+ * Decides when a balance counts as wrong. The meter, the phones and the map all use these
+ * functions, so that they agree with each other.
+ */
 import type { AmountRange } from '../../engine/internal.ts';
 import type { Phone, State } from '../../app/state/state.ts';
 
-/** True if the phone's balance differs from what the confirmed payments leave. */
+/** Returns whether the phone's balance is outside the range that the confirmed payments allow. */
 export const contradicts = ({ balance }: Phone, expected: AmountRange | undefined): boolean =>
   balance !== null &&
   expected !== undefined &&
   (balance < expected.least || balance > expected.most);
 
-/** True if the phone has the wallet's current balance, and yet that is wrong, as it is after a retry has debited twice. */
+/**
+ * Returns whether the phone shows the wallet's latest balance, but that balance is itself wrong.
+ * This happens after a retry has debited the wallet twice.
+ */
 export const isCurrentButWrong = (phone: Phone, expected: AmountRange | undefined): boolean =>
   phone.judged?.outcome === 'correct' && phone.staleFor === null && contradicts(phone, expected);
 

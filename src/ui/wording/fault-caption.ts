@@ -1,4 +1,7 @@
-/** The caption of free play in a system. It names the faults, and leaves their effect to the system's own meters. */
+/**
+ * Builds the caption for free play in a system (a scenario modelled on a real service). It only
+ * names the faults, because the system's own meters show their effect.
+ */
 import type { CaptionText } from '../../app/player/script.ts';
 import type { Messages } from '../text/en.ts';
 import { cutOffName } from './caption-facts.ts';
@@ -8,7 +11,8 @@ import { faultsInForce } from './fault-sentences.ts';
 import { missOnScreen } from './miss-text.ts';
 
 export function faultCaption(words: Messages, state: CaptionedRun): CaptionText {
-  // The sentence about stranded clients already names the place that is cut off.
+  // Do not name the cut-off side if clients are stranded, because the sentence about them already
+  // names that place.
   const namesSide = !state.summary.strandedSites?.length;
   const faults = faultsInForce(words, state).map(({ kind, sentence }) =>
     kind === 'partition' && namesSide

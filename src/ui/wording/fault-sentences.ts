@@ -1,4 +1,4 @@
-/** A short sentence for each fault in force, so that a caption can name them all. */
+/** Builds a short sentence for each active fault, so that a caption can name them all. */
 import type { Messages } from '../text/en.ts';
 import { namesOf, subjectOf, without, workingHosts } from './caption-facts.ts';
 import type { CaptionedRun } from './caption-facts.ts';
@@ -35,7 +35,8 @@ function blockSentences(words: Messages, { scenario, summary }: CaptionedRun): s
   const { fault } = words;
   const pairs = [...summary.faults.blocked, ...summary.faults.held];
   const hosts = scenario.hosts.map(({ id }) => id);
-  // Of two hosts, one that cannot send is also the other that cannot receive.
+  // With only two hosts, "A cannot send" and "B cannot receive" describe the same fault, so just
+  // name the pairs.
   if (hosts.length < 3) return pairSentences(words, pairs);
   const cannotSend = hosts.filter((a) => hosts.every((b) => a === b || isAmong(pairs, a, b)));
   const cannotReceive = hosts.filter((b) => hosts.every((a) => a === b || isAmong(pairs, a, b)));
@@ -60,12 +61,14 @@ function cableSentences({ fault }: Messages, { scenario, summary }: CaptionedRun
     ];
   });
   return (['storm', 'lossy', 'slow'] as const).flatMap((kind) => {
-    const cableCount = kinds.filter((one) => one === kind).length;
+    const cableCount = kinds.filter((other) => other === kind).length;
     return cableCount > 0 ? fault[kind]({ cableCount }) : [];
   });
 }
 
-/** Those that can take a quorum away come first. */
+/**
+ * Returns a sentence for each active fault. Faults that can cause the loss of a quorum come first.
+ */
 export function faultsInForce(words: Messages, state: CaptionedRun): NamedFault[] {
   const { fault } = words;
   const { scenario, summary } = state;

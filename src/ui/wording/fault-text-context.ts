@@ -10,7 +10,7 @@ export interface FaultTextContext {
   readonly text: FaultMessages;
   readonly scenario: Scenario;
   readonly hostName: (host: string) => string;
-  /** What a user's protocol calls the message that is being described. */
+  /** The name that a user-written protocol gives to the message being described. */
   readonly messageKind?: string | undefined;
   /** Returns a link's name with its article, e.g. "the harbour cable". */
   readonly cableName: (fibre: string) => string;

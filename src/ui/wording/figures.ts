@@ -7,7 +7,10 @@ import type { DashboardMessages } from '../meters/text/en.ts';
 /** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
 export type Grade = 'good' | 'partial' | 'bad' | 'none';
 
-/** Of fewer answers than this, the 99th percentile is just the slowest. */
+/**
+ * The minimum number of answers for showing a 99th percentile. With fewer, it would simply be the
+ * slowest answer.
+ */
 export const LEAST_FOR_P99 = 100;
 /** Availability below this is rated `bad`. It is set low so that a service that answers only reads rates `partial`. */
 const BAD_BELOW = 0.25;
@@ -23,7 +26,10 @@ export function sharePercentText(share: number): string {
 export const availabilityText = ({ answered, closed }: Availability): string =>
   closed === 0 ? '–' : sharePercentText(answered / closed);
 
-/** `good` means every request, as in the theorem. */
+/**
+ * Rates availability. It is `good` only if every request was answered, as the CAP theorem defines
+ * availability.
+ */
 export function availabilityGrade({ answered, closed }: Availability): Grade {
   if (closed === 0) return 'none';
   return answered === closed ? 'good' : answered / closed < BAD_BELOW ? 'bad' : 'partial';
@@ -37,16 +43,22 @@ export const sumAvailability = (counts: readonly Availability[]): Availability =
 /** Returns the title of the chart of lagging replicas, using a broader wording if the service has several data types. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
-  const kinds = focusOptions(scenario).filter((one) => one.service === service);
+  const kinds = focusOptions(scenario).filter((option) => option.service === service);
   return kinds.length > 1 ? consistency.behindAnywhere : consistency.behind;
 }
 
 export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boolean =>
   wentBelowZero && focusOf(scenario).valueKind === 'rupees';
 
-/** Requests to a side that is cut off take a deadline to fail, so earlier figures would flatter it. */
+/**
+ * How long after a fault the meters' numbers become meaningful. Requests to a cut-off side fail
+ * only when they time out, so earlier numbers would look too good.
+ */
 const FIGURES_AFTER = 3 * SECOND;
 
-/** False while the run plays through the first seconds after a fault or a repair. */
+/**
+ * Returns whether the meters' numbers are meaningful yet. They are not while the run plays the
+ * first seconds after a fault or a repair.
+ */
 export const hasFiguresYet = ({ playing, summary }: Pick<State, 'playing' | 'summary'>): boolean =>
   !playing || summary.time - summary.faultsChangedAt >= FIGURES_AFTER;

@@ -1,3 +1,8 @@
+/**
+ * Builds the text for flows: multi-step payments in which one service calls others, such as a debit
+ * followed by a credit. A `Trail` is the record of one such payment's progress.
+ */
+
 import type { Key, Micros, Scenario, SystemText, Trail, TrailCall } from '../../engine/internal.ts';
 import { anyBroken } from '../../app/run/fault-status.ts';
 import { focusOf } from '../../app/run/focus.ts';
@@ -15,7 +20,10 @@ import { fillInSettings } from './setting-text.ts';
 export interface FlowWords {
   readonly words: Messages;
   readonly text: FlowMessages;
-  /** The system's own texts; empty if the scenario is not a system. */
+  /**
+   * The texts that the system (a scenario modelled on a real service) defines for itself. Empty for
+   * any other scenario.
+   */
   readonly systemText: SystemText;
   readonly scenario: Scenario;
 }
@@ -23,7 +31,10 @@ export interface FlowWords {
 const lookUp = ({ systemText, scenario }: FlowWords, key: string): string | undefined =>
   Object.hasOwn(systemText, key) ? fillInSettings(systemText[key], scenario) : undefined;
 
-/** A display name for the key's owner: the interactive clients that use it, or else the key's own name. */
+/**
+ * Returns a display name for the key's owner: the interactive clients that use it, or else the
+ * key's own name.
+ */
 export function ownerOf(
   { words, scenario }: Pick<FlowWords, 'words' | 'scenario'>,
   key: Key,
@@ -33,7 +44,7 @@ export function ownerOf(
   return ids.map((id) => personName(words, id)).join(' + ');
 }
 
-/** What a client knows of its payment. */
+/** The part of a payment's record that its client knows from the replies it received. */
 type HeardPayment = Omit<Trail, 'nextCheckAt' | 'earlier' | 'stage' | 'calls' | 'to'> &
   Partial<Pick<Trail, 'to'>>;
 
@@ -57,7 +68,10 @@ function sentence(flowContext: FlowWords, key: string, trail: HeardPayment): str
   );
 }
 
-/** Time until `at`, rounded up to whole seconds and at least one, so that "in 0 s" is never shown. */
+/**
+ * Returns the time until `at`, rounded up to whole seconds and at least one second, so that "in 0
+ * s" is never shown.
+ */
 const waitUntil = (at: Micros, now: Micros): Micros =>
   Math.max(1, Math.ceil((at - now) / 1_000_000)) * 1_000_000;
 
@@ -103,7 +117,7 @@ export function ticketOf(
   const refusal = isFailed
     ? ({ mark: 'failed', headline: usual.failed } as const)
     : ({ mark: 'declined', headline: phone.notPaid } as const);
-  const reason = REASONS.find((one) => one === reply);
+  const reason = REASONS.find((known) => known === reply);
   if (reason) return { ...refusal, detail: phone[reason] };
   if (isFailed || stage === table.onCancel) return { ...refusal, detail: phone.notTaken };
   const isBack = took !== null && stage !== null && !table.stages[stage]?.call;
@@ -133,16 +147,20 @@ export function checksText(
 const isPrepare = (act?: TrailCall['act']): boolean =>
   act === 'hold-to-take' || act === 'hold-to-give';
 
-/** What a call asks its service to do. The map, the diagram, the event log and the list of calls all use this name. */
+/**
+ * Returns the verb for what a call asks its service to do. The map, the diagram, the event log and
+ * the list of calls all use this verb.
+ */
 export function callVerb(flowContext: FlowWords, { calls }: Trail['table'], name: string): string {
   const { acts } = flowContext.text.trail;
   const { act, of = '' } = calls[name]!;
-  // Nothing has moved before a commit, so undoing a prepare is no refund.
+  // Call the undoing of a prepare an abort rather than a refund, because no money moves before the
+  // commit.
   if (act === 'undo' && isPrepare(calls[of]?.act)) return acts.abort;
   return (!isPrepare(act) && lookUp(flowContext, `call.${name}`)) || acts[act];
 }
 
-/** A call's verb, with the amount if the call moves money. */
+/** Returns a call's verb, followed by the amount if the call moves money. */
 export function callName(flowContext: FlowWords, call: TrailCall, { table }: Trail): string {
   const verb = callVerb(flowContext, table, call.name);
   const movesMoney = call.isMoney && call.of === undefined && !isPrepare(call.act);
@@ -159,7 +177,10 @@ export function effectOf({ act: intervention, effect }: TrailCall): TrailCall['e
   return intervention === 'settle' && effect === 'held' ? 'none' : effect;
 }
 
-/** The map label for a message of the user's multi-step payment, or undefined if it should get the default label. */
+/**
+ * Returns the map label for a message of the user's multi-step payment, or undefined if it should
+ * get the default label.
+ */
 export function flightLabel(
   flowContext: FlowWords,
   flight: FlightFrame,
@@ -170,7 +191,7 @@ export function flightLabel(
   const service = Object.entries(flowContext.scenario.services).flatMap(([id, { hosts }]) =>
     hosts.map(() => id),
   )[flight.to];
-  const call = trail?.calls.findLast((one) => one.service === service);
+  const call = trail?.calls.findLast((candidate) => candidate.service === service);
   if (trail && call) return callName(flowContext, call, trail);
   // The worker has not yet sent the name of this service-to-service call, so show a placeholder.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
@@ -180,7 +201,10 @@ export function flightLabel(
 const isWhole = (summary: RunSummary): boolean =>
   !anyBroken(summary) && summary.downHosts.length === 0;
 
-/** The caption for a multi-step payment's current stage. Null once it has finished and its client knows the outcome. */
+/**
+ * Returns the caption for a multi-step payment's current stage, or null once it has finished and
+ * its client knows the outcome.
+ */
 function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail): string | null {
   const { caption } = flowContext.text;
   const { stage, table, calls, operation, lateReply } = trail;
@@ -210,7 +234,10 @@ function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail)
   );
 }
 
-/** Names the services that a network fault separates from the displayed one, and what came of it. Null if there are none. */
+/**
+ * Returns a caption that names the services which a network fault has cut off from the displayed
+ * service, and the effect on requests. Returns null if no service is cut off.
+ */
 function reachCaption(flowContext: FlowWords, summary: RunSummary): string | null {
   const { words, text, scenario } = flowContext;
   const { service, settings } = focusOf(scenario);
@@ -238,7 +265,10 @@ function reachCaption(flowContext: FlowWords, summary: RunSummary): string | nul
   return unheard ? caption.unheard(unheard.name) : null;
 }
 
-/** The caption for a run with multi-step transactions (`Flow`). Null means use the normal caption. */
+/**
+ * Returns the caption for a run with multi-step transactions, or null if the normal caption should
+ * be used.
+ */
 export function flowCaption(
   flowContext: FlowWords,
   summary: RunSummary,
@@ -246,7 +276,8 @@ export function flowCaption(
 ): string | null {
   const { caption } = flowContext.text;
   const { service, settings, key, isFlow } = focusOf(flowContext.scenario);
-  // The usual caption names a crash, and these do not.
+  // Use the partition captions below only if no host is down, because unlike the normal caption
+  // they do not mention crashes.
   const isParted = summary.groups.length > 1 && summary.downHosts.length === 0;
   if (!summary.flows) {
     const isEscrow = Object.entries(settings.keys ?? {}).some(
@@ -256,7 +287,7 @@ export function flowCaption(
   }
   const staged = trail && stageCaption(flowContext, summary, trail);
   if (staged) return staged;
-  // After a repair, the usual caption gives the fault's price.
+  // After a repair, keep the normal caption, which reports how many requests the fault affected.
   if (isWhole(summary) && !isRepaired({ summary }))
     return lookUp(flowContext, `service.${service}.idle`) ?? caption.idle;
   if (isFlow) return summary.downHosts.length === 0 ? reachCaption(flowContext, summary) : null;

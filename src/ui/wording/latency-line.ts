@@ -1,4 +1,7 @@
-/** What the line of latency says, for the screen and for the spoken summary. */
+/**
+ * Builds the text of the latency line below the meters. The screen and the summary for screen
+ * readers both use it.
+ */
 import type { RecentOutcomes } from '../../engine/internal.ts';
 import { isTuned } from '../../app/run/main-service.ts';
 import { shortTime } from '../text/format.ts';
@@ -10,13 +13,15 @@ import type { MeteredRun } from './meters.ts';
 
 export interface LatencyReading {
   /**
-   * Each median has a label that says what it measures, such as reads or one mode. A single median has an empty label.
+   * The median latencies to show. Each has a label that says what it measures, such as reads or one
+   * mode. A single median has an empty label.
    */
   readonly figures: readonly { readonly time: string; readonly label: string }[];
   readonly note: string;
   /**
-   * Latency is drawn as the largest figure while there is no fault and no recent anomaly, because the modes then
-   * differ only in latency (the "else" case of PACELC).
+   * True if latency should be drawn as the largest number. That is the case while there is no fault
+   * and no recent anomaly, because the modes then differ only in latency (the "else" case of
+   * PACELC).
    */
   readonly isMainFigure: boolean;
 }
@@ -28,7 +33,10 @@ const sampleOf = ({ byPlace, lanes }: RecentOutcomes): LatencySample => ({
   ),
 });
 
-/** `other` is the same run under the other mode. Its latency is given only while no fault is in force. */
+/**
+ * Builds the latency line. `other` is the same run under the other consistency mode, and its
+ * latency is included only while no fault is active.
+ */
 export function latencyReading(
   { words, text: { latency: text }, scenario, metrics, mode }: MeteredRun,
   other: { readonly name: string; readonly metrics: Metrics } | null = null,
@@ -42,7 +50,8 @@ export function latencyReading(
     isMainFigure: isHealthy && now.answers.anomalous + now.answers.agreed === 0,
   };
   const { reads, writes } = now;
-  // Most requests are reads, so one median would hide what W costs.
+  // Show reads and writes separately. Most requests are reads, so a single median would hide the
+  // latency that the write quorum W adds.
   if (isTuned(mode) && hasPlainWallets(scenario) && reads.p50 !== null && writes.p50 !== null) {
     const figures = [
       { time: shortTime(reads.p50), label: text.toRead },
@@ -52,7 +61,8 @@ export function latencyReading(
   }
   const time = shortTime(now.p50);
   const theirs = other?.metrics.live.now;
-  // The note speaks for both figures only if neither leaves anybody out.
+  // Compare the two modes only if both medians cover all clients, because the line has just one
+  // note for both.
   const isComparable =
     (common.isMainFigure || window.kind === 'run') &&
     theirs &&

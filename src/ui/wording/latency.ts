@@ -1,7 +1,10 @@
 /**
- * The notes that go with every latency on screen. A latency is measured over answers alone, so it falls when the
- * slowest customers start to time out. It must therefore name whom it leaves out. On a map whose cables are slowed it
- * must say that too, or a city would seem as wide as a country.
+ * Builds the notes that accompany every latency on screen.
+ *
+ * Latency is measured over answered requests only, so it falls when the slowest customers start to
+ * time out. One note therefore says whose requests are left out. The other note says when the map's
+ * cables are slower than real ones, because a city would otherwise seem to have the latencies of a
+ * country.
  */
 import type { Availability, Scenario, Side } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
@@ -10,23 +13,26 @@ import { placeName } from '../text/names.ts';
 import { cableSlowdownOf } from './map-choice.ts';
 import { cityIn, sideId, sideName } from './sides.ts';
 
-/** The requests that a latency was measured among. */
+/** The counts of answered and unanswered requests behind a latency measurement. */
 export interface LatencySample {
-  /** By the index of the client's site. */
+  /** The counts per place, indexed like the scenario's sites. */
   readonly byPlace: readonly (Availability & { readonly down: number })[];
   /** The sides of the partition, if there is one. */
   readonly sides?: readonly (Pick<Side, 'name' | 'hosts'> & Availability)[];
 }
 
 /** With more places than this, the note counts the requests instead of naming the places. */
-const MOST_NAMES = 2;
+const MAX_NAMES = 2;
 
 export function slowedCablesText(words: Messages, scenario: Scenario): string | null {
   const times = cableSlowdownOf(scenario);
   return times === null ? null : words.latencyNotes.slowed({ times });
 }
 
-/** Names the requests that got no answer, and so have no latency. Null if all were answered, or none. */
+/**
+ * Returns a note that says which requests got no answer, and so have no latency. Returns null if
+ * all requests were answered, or if none was.
+ */
 export function leftOutText(
   words: Messages,
   scenario: Scenario,
@@ -52,7 +58,7 @@ export function leftOutText(
     return text.without({ names: sideName(words, scenario, ids, 'sentence') });
   }
   const isWhole = affected.every(([, { answered }]) => answered === 0);
-  if (affected.length > (isWhole ? MOST_NAMES : 1))
+  if (affected.length > (isWhole ? MAX_NAMES : 1))
     return text.withoutCount({ count: missingCount });
   const names = list(
     affected.map(([city]) => placeName(words, city)),
@@ -61,7 +67,10 @@ export function leftOutText(
   return isWhole ? text.without({ names }) : text.withoutSome({ names });
 }
 
-/** Both notes as one label, which is empty if neither applies. */
+/**
+ * Joins the notes about unanswered requests and slowed cables into one label. The label is empty if
+ * neither applies.
+ */
 export const latencyNote = (words: Messages, scenario: Scenario, sample: LatencySample): string =>
   [leftOutText(words, scenario, sample), slowedCablesText(words, scenario)]
     .filter(Boolean)

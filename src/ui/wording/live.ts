@@ -1,4 +1,4 @@
-/** Words and grades for the live metrics, shared by the panel and its short forms. */
+/** Helpers that word the live metrics. The full dashboard and its compact forms share them. */
 import { LEAST_FOR_SHARE } from '../../engine/internal.ts';
 import type {
   Availability,
@@ -22,23 +22,27 @@ export interface LiveWording {
 
 type RecentLane = RecentOutcomes['lanes'][number];
 
+/**
+ * Returns the name of a lane: the clients on one side of a partition, on all remaining sides, or
+ * everyone if there is no partition.
+ */
 export function laneName({ words, text, scenario }: LiveWording, { sides }: SideLane): string {
   if (sides.length === 0) return text.timeLine.everyone;
   return sides.length > 1 ? text.timeLine.others : sideTitle(words, scenario, sides[0]!);
 }
 
-/** The colour that the side has, or last had, on the map. */
+/** Returns the colour that a lane's side of the partition has, or last had, on the map. */
 export function laneColour({ periods }: Metrics, { sides: [own] }: SideLane): string {
   const isOwn = ({ name }: { readonly name: string }): boolean => name === own?.name;
   const period = periods.findLast(({ sides }) => sides.length > 1 && sides.some(isOwn));
   return period ? `var(--group-${period.sides.find(isOwn)!.sideColour})` : 'var(--act)';
 }
 
-/** "now", or the name of the window that the figures count instead. */
+/** Returns "now", or the name of the time window that the numbers cover instead. */
 export function whenText({ words, text }: LiveWording, { window }: RecentOutcomes): string {
   if (!window) return text.axis.now;
   if (window.kind === 'run') return text.beforeFault;
-  // The time line calls a partition a cut, and the heading has little room.
+  // Call a partition a cut, which is shorter and matches the time line.
   const faults = new Set(window.faults.map((kind) => (kind === 'partition' ? 'cut' : kind)));
   return windowLabel(words, { ...window, faults: [...faults] });
 }
@@ -46,10 +50,16 @@ export function whenText({ words, text }: LiveWording, { window }: RecentOutcome
 export const shareText = ({ availability }: DashboardMessages, share: Availability): string =>
   share.closed < LEAST_FOR_SHARE ? availability.of(share) : availabilityText(share);
 
-/** Fewer answers of a kind may have come by chance, as at the end of an election. */
+/**
+ * The minimum number of answered reads or writes for saying that this kind of request is served.
+ * Fewer could have succeeded by chance, for example at the end of an election.
+ */
 export const LEAST_OF_KIND = 3;
 
-/** The kind of request that a lane serves, if it does not serve the other. */
+/**
+ * Returns 'reads' or 'writes' if a side of the partition serves only that kind of request, and
+ * otherwise undefined.
+ */
 export function onlyKind(lane: RecentLane) {
   const only = compareKinds(lane.reads, lane.writes)?.only;
   return only && lane[only].answered >= LEAST_OF_KIND ? only : undefined;

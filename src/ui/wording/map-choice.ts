@@ -1,11 +1,16 @@
+/**
+ * Geographic tests that decide which map a scenario is drawn on: the built-in Mumbai map, the map
+ * of India, or a plain diagram.
+ */
+
 import { MUMBAI } from '../map/atlas/mumbai.ts';
 import type { LonLat, MapAtlas } from '../map/atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/internal.ts';
 
 /** Latitude limit in degrees; the Mercator projection diverges towards the poles. */
-const MOST_LATITUDE = 85;
+const MAX_LATITUDE = 85;
 /** Longitude offset between hosts of the same site, in degrees. */
-const BESIDE = 0.012;
+const HOST_OFFSET_DEGREES = 0.012;
 /** Bounding boxes of the Mumbai region and of India, in degrees. */
 const METRO = { west: 72.5, south: 18.5, east: 73.5, north: 19.7 };
 const INDIA = { west: 66, south: 5, east: 98, north: 38 };
@@ -15,13 +20,18 @@ const isWithin = (box: typeof INDIA, [lon, lat]: LonLat): boolean =>
 
 export const isInMetro = (at: LonLat): boolean => isWithin(METRO, at);
 
-/** True if all sites are in India but not all in Mumbai, so that the country map is needed. */
+/**
+ * Returns whether all sites are in India but not all in Mumbai, so that the country map is needed.
+ */
 export function isAcrossIndia({ sites }: Scenario): boolean {
   const places = sites.map(({ lon, lat }): LonLat => [lon, lat]);
   return places.every((at) => isWithin(INDIA, at)) && !places.every(isInMetro);
 }
 
-/** True if most sites are in the Mumbai region. Any sites outside it are drawn at the edge of the Mumbai map. */
+/**
+ * Returns whether most sites are in the Mumbai region. Any sites outside it are drawn at the edge
+ * of the Mumbai map.
+ */
 export const isAroundMumbai = ({ sites }: Scenario): boolean =>
   sites.filter(({ lon, lat }) => isInMetro([lon, lat])).length * 2 > sites.length;
 
@@ -31,13 +41,16 @@ export function nodesOf({ sites, hosts }: Scenario): Record<string, LonLat> {
     sites.flatMap(({ id, lon, lat }) => {
       const here = hosts.filter((host) => host.site === id);
       const names = here.length > 0 ? here.map((host) => host.id) : [id];
-      const y = Math.min(MOST_LATITUDE, Math.max(-MOST_LATITUDE, lat));
-      return names.map((name, i): [string, LonLat] => [name, [lon + i * BESIDE, y]]);
+      const y = Math.min(MAX_LATITUDE, Math.max(-MAX_LATITUDE, lat));
+      return names.map((name, i): [string, LonLat] => [name, [lon + i * HOST_OFFSET_DEGREES, y]]);
     }),
   );
 }
 
-/** Cables are drawn to only one node per site. Maps each of the site's other hosts to that node. */
+/**
+ * Maps each host that has no cables of its own on the map to the node that has them. Cables are
+ * drawn to only one node per site.
+ */
 export function besideOf(
   { hosts }: Scenario,
   nodeAt: (site: string) => string,
@@ -51,7 +64,10 @@ export function isAtHome(id: string, [lon, lat]: LonLat): boolean {
   return home !== undefined && home[0] === lon && home[1] === lat;
 }
 
-/** True if the client is exactly at the position that the built-in Mumbai map predefines for its id. */
+/**
+ * Returns whether the client is exactly at the position that the built-in Mumbai map predefines for
+ * its id.
+ */
 export function livesAsDrawn({ id, lon, lat }: ClientSettings): boolean {
   const at = MUMBAI.clients[id]?.at;
   return at !== undefined && at[0] === lon && at[1] === lat;
@@ -80,20 +96,29 @@ export function drawnRoute({
   return MUMBAI.cables.find((cable) => cable.fibre === id && cable.a === a && cable.b === b);
 }
 
-/** Light in a fibre crosses the city in under a millisecond; the built-in links take 15 ms or more. */
-const STRETCHED_FROM = 10_000;
+/**
+ * The latency in µs from which a Mumbai cable counts as artificially slowed. Light in a real fibre
+ * crosses the city in under a millisecond, while the built-in links take 15 ms or more.
+ */
+const MIN_SLOWED_LATENCY = 10_000;
 
 /** Roughly how many times longer Mumbai's built-in links take than real ones of their length. */
 const MUMBAI_SLOWDOWN = 25;
 
-/** The factor by which the map's cables are slower than real ones, or null if their delays are realistic. */
+/**
+ * Returns the factor by which the map's cables are slower than real ones, or null if their delays
+ * are realistic.
+ */
 export function cableSlowdownOf({ fibres }: Scenario): number | null {
   const isSlowed = fibres.some(
-    (fibre) => drawnRoute(fibre) && 'min' in fibre.latency && fibre.latency.min >= STRETCHED_FROM,
+    (fibre) => drawnRoute(fibre) && 'min' in fibre.latency && fibre.latency.min >= MIN_SLOWED_LATENCY,
   );
   return isSlowed ? MUMBAI_SLOWDOWN : null;
 }
 
-/** Sites without a known place are put north of the map, and drawn as India's cities are, but without land. */
+/**
+ * Returns whether the scenario's sites have no real locations. Such sites get placeholder
+ * coordinates north of India, and are drawn like India's cities but without land.
+ */
 export const isDiagram = ({ sites }: Scenario): boolean =>
   sites.every(({ lon, lat }) => lat > 45 && Math.abs(lon - 80) < 10);

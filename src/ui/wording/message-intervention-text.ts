@@ -14,7 +14,8 @@ export function messageText(context: FaultTextContext, message: MessageName): st
   const ends = { from: hostName(between[0]), to: hostName(between[1]) };
   if (relayed)
     return text.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, clientName });
-  // The classes of a user's messages are guesses, by which a vote would be a heartbeat.
+  // Use the message's own name for a user-written protocol. The app can only guess the class of
+  // such a message, and would call a vote a heartbeat.
   const messageName =
     context.messageKind !== undefined ||
     Object.values(context.scenario.services).some(({ mode }) => runsUserCode(mode))

@@ -1,6 +1,8 @@
 /**
- * What the two meters say. Each has a figure of now, the same figure for each side, a verdict and a few notes. The
- * screen draws these readings and the spoken summary reads them out, so the two cannot differ.
+ * Computes the content of the availability and consistency meters. Each meter has a current
+ * percentage, the same percentage for each side of a partition, a verdict and a few notes.
+ *
+ * The screen and the summary for screen readers both use this content, so they cannot disagree.
  */
 import { LEAST_FOR_SHARE } from '../../engine/internal.ts';
 import type { AmountRange, Availability, Mode, RecentOutcomes } from '../../engine/internal.ts';
@@ -20,42 +22,52 @@ import type { LiveWording } from './live.ts';
 import { compareKinds, neutralReason } from './outcomes.ts';
 import type { GradedText, Verdicts } from './outcomes.ts';
 
-/** The outcome whose colour a meter takes. `plain` is for a figure that is neither a pass nor a failure. */
+/**
+ * The outcome whose colour a meter uses. `plain` is for a value that is neither a pass nor a
+ * failure.
+ */
 type MeterTone = 'right' | 'refused' | 'stale' | 'agreed' | 'plain';
 
 export interface MeterBar {
   readonly name: string;
-  /** The side's colour on the map. A place has none. */
+  /** The colour of the partition's side on the map. Undefined for the bar of a place. */
   readonly colour?: string;
-  /** From 0 to 1, or null if there is nothing to count. */
+  /** The bar's value from 0 to 1, or null if there is nothing to count. */
   readonly share: number | null;
   readonly text: string;
 }
 
 export interface MeterReading {
   readonly term: string;
-  /** What the figure counts, and when. Empty beside a statement. */
+  /**
+   * A label that says what the percentage counts, and over which time. Empty if `statement` is
+   * shown.
+   */
   readonly gloss: string;
   readonly tone: MeterTone;
-  /** The large figure, from 0 to 1. Null if there is nothing to count, or if `statement` takes its place. */
+  /**
+   * The main percentage, from 0 to 1. Null if there is nothing to count, or if `statement` replaces
+   * it.
+   */
   readonly share: number | null;
   readonly statement: string | null;
   /**
-   * The bars give the figure for each side or place. There are none if the network is whole and all places get similar
-   * results.
+   * The percentage for each side of a partition, or for each place. Empty if there is no partition
+   * and all places get similar results.
    */
   readonly bars: readonly MeterBar[];
   /**
-   * True if the bars include answers with the outcome `agreed`. Those lack a lost write, so the bars are not drawn
-   * green.
+   * True if the bars include answers with the outcome `agreed`, which match the replicas but lack a
+   * lost write. The bars are then not drawn green.
    */
   readonly isAfterLoss?: boolean;
   readonly notes: readonly string[];
-  /** The reason for a verdict that already says enough by itself. A meter shows it only if it has room to spare. */
+  /** An optional explanation of the verdict. A meter shows it only if it has room to spare. */
   readonly hint?: string;
   readonly verdict: GradedText;
 }
 
+/** A run's metrics and mode, with the text needed to describe them. */
 export interface MeteredRun extends LiveWording {
   readonly metrics: Metrics;
   readonly mode: Mode;
@@ -69,7 +81,10 @@ const shareOf = ({ answered, closed }: Availability): number | null =>
 const present = (notes: readonly (string | false | null | undefined)[]): string[] =>
   notes.filter((note): note is string => Boolean(note));
 
-/** True if every working replica answers without hearing from another, which is what CAP's availability demands. */
+/**
+ * Returns whether the settings let every working replica answer without contacting another replica,
+ * which is what CAP's availability requires.
+ */
 function guaranteesAvailability({ scenario, metrics, mode }: MeteredRun): boolean {
   const { hosts, policy, dynamo } = mainService(scenario);
   if (!hasLevels(mode) || !isPredictable(scenario, mode) || !hasPlainWallets(scenario))
@@ -77,7 +92,8 @@ function guaranteesAvailability({ scenario, metrics, mode }: MeteredRun): boolea
   if (policy || dynamo?.maxAge !== undefined || metrics.replicaCount < hosts.length) return false;
   const { read, write } = levelsOf(scenario, mode);
   const { answered, closed } = metrics.wholeRun.availability;
-  // Overload, or a client that reaches no replica, can leave requests unanswered under any setting.
+  // Also require that every request was really answered. Overload, or a client that reaches no
+  // replica, can leave requests unanswered under any settings.
   return (
     answered === closed &&
     [read, write].every(({ need, where }) => need === 1 && where !== 'every-region')
@@ -88,17 +104,21 @@ function availabilityVerdict(run: MeteredRun): GradedText {
   const { verdict } = run.text.availability;
   const { answered, closed, waiting, down, lanes } = run.metrics.live.now;
   if (answered < closed) return { grade: 'bad', text: verdict.failed };
-  // Answers come sooner than timeouts, so a side that has only waited may still fail.
+  // Give no verdict while a side has only pending requests. Timeouts take longer than answers, so
+  // those requests may still fail.
   if (lanes.some((lane) => lane.closed === 0 && lane.waiting > 0) || (closed === 0 && waiting > 0))
     return { grade: 'none', text: verdict.waiting };
   if (closed === 0) return { grade: 'none', text: down > 0 ? verdict.allDown : verdict.untested };
   return { grade: 'good', text: guaranteesAvailability(run) ? verdict.guaranteed : verdict.forNow };
 }
 
-/** More places than this share one bar. */
-const MOST_PLACES = 2;
+/** If more places than this are unserved, they share one bar. */
+const MAX_PLACE_BARS = 2;
 
-/** Without a partition, the bars tell the places that are hardly answered from all the others. */
+/**
+ * Returns the bars for a run without a partition. They contrast the places whose requests are
+ * rarely answered with all the other places.
+ */
 function placeBars({ words, text, scenario, metrics }: MeteredRun): MeterBar[] {
   const places = metrics.live.now.byPlace.map((counts, index) => ({
     ...counts,
@@ -112,7 +132,7 @@ function placeBars({ words, text, scenario, metrics }: MeteredRun): MeterBar[] {
     name: text.availability.places({ placeCount: unserved.length }),
   };
   return [
-    ...(unserved.length > MOST_PLACES ? [together] : unserved),
+    ...(unserved.length > MAX_PLACE_BARS ? [together] : unserved),
     { ...others, name: text.availability.others },
   ].map((place) => ({ name: place.name, share: shareOf(place), text: shareText(text, place) }));
 }
@@ -134,11 +154,15 @@ function availabilityBars(run: MeteredRun): MeterBar[] {
   });
 }
 
-/** What the share of answered requests alone would hide. */
+/**
+ * Returns notes on what the percentage of answered requests alone would hide, such as a backlog or
+ * retries.
+ */
 function availabilityNotes({ words, text, scenario, metrics }: MeteredRun): string[] {
   const { answered, closed, firstTry, down, waiting, reads, writes } = metrics.live.now;
   const { byKind, leftOut } = text.availability;
-  // A healthy system has fewer requests in flight than this.
+  // Treat the pending requests as a backlog only if there are more than a healthy system has in
+  // flight.
   const hasBacklog = waiting > Math.max(10, closed / 10);
   return present([
     Math.min(reads.closed, writes.closed) >= LEAST_OF_KIND &&
@@ -156,7 +180,10 @@ function availabilityNotes({ words, text, scenario, metrics }: MeteredRun): stri
   ]);
 }
 
-/** The label of a figure. A percentage of a few requests would sound like a finding, so the label then counts them. */
+/**
+ * Returns the label of a meter's percentage. If there were only a few requests, the label gives
+ * their count, because a percentage alone would overstate the evidence.
+ */
 function glossOf(run: MeteredRun, total: number, ofMany: string, ofFew: string): string {
   const { now } = run.metrics.live;
   const isFew = total > 0 && total < LEAST_FOR_SHARE;
@@ -189,7 +216,10 @@ export function availabilityMeter(run: MeteredRun): MeterReading {
   };
 }
 
-/** Counts the answers in the form of an availability: those that are not anomalies, out of all. */
+/**
+ * Counts the answers that are not anomalies, and all answers. The result has the shape of an
+ * `Availability`, so that the same formatters apply.
+ */
 const notAnomalous = ({ right, agreed, anomalous }: AnswerCounts): Availability => ({
   answered: right + agreed,
   closed: right + agreed + anomalous,
@@ -202,7 +232,7 @@ function lossText({ text, scenario, metrics }: MeteredRun, withAmount: boolean):
   const isMoney = hasPlainWallets(scenario) && focusOf(scenario).valueKind === 'rupees';
   const loss = erased[isMoney ? 'payments' : 'writes']({ count });
   if (!withAmount || !isMoney || !excess) return loss;
-  // The no-break space keeps the count on the line of its noun.
+  // Use a no-break space to keep the count on the same line as its noun.
   const parts = { amount: rupees(Math.abs(excess)), erased: loss.replace(' ', '\u00a0') };
   return excess > 0 ? tooHigh(parts) : tooLow(parts);
 }
@@ -211,12 +241,13 @@ function balanceText({ text }: MeteredRun, { least, most }: AmountRange): string
   const { overspent, shouldBe, range } = text.consistency;
   const dashed = (from: number, to: number) => [...new Set([from, to])].map(rupees).join('–');
   if (most < 0) return overspent({ amount: dashed(-most, -least) });
-  // A dash next to a negative amount would look like a second minus sign.
+  // Write a range with a negative amount in words, because a dash would look like a second minus
+  // sign.
   if (least < 0) return shouldBe({ amount: range({ from: rupees(least), to: rupees(most) }) });
   return shouldBe({ amount: dashed(least, most) });
 }
 
-/** Explains a verdict that has no anomalies behind it, unless it is a plain pass. */
+/** Explains a verdict that is not based on anomalies. Returns null for a plain pass. */
 function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   const { words, scenario, metrics, mode } = run;
   const text = run.text.consistency;
@@ -227,7 +258,7 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   if (merges) return isVoted(mode) ? text.ordered : text.merging;
   if (!isRegister) return text.unchecked;
   const reason = neutralReason(metrics, judged);
-  // The meter gives that reason as its hint.
+  // Skip the reason 'unpromised' here, because the meter shows it as its hint.
   if (reason) return reason === 'unpromised' ? null : text.reasons[reason];
   if (judged.verdict === 'linearizable') return null;
   if (metrics.wholeRun.anomalies > 0) return text.outside;
@@ -236,7 +267,10 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   return isTrafficOff && !isScripted && judged.waiting === 0 ? text.idle : null;
 }
 
-/** Says what is behind a failed verdict, where neither the figure nor a loss shows it. */
+/**
+ * Describes the anomalies behind a failed verdict. Returns null if the percentage or a note about
+ * lost writes already shows them.
+ */
 function anomaliesText({ words, text, scenario, metrics }: MeteredRun): string | null {
   const { now, judged, erased } = metrics.live;
   const { anomalies, example } = judged;
@@ -251,22 +285,31 @@ function anomaliesText({ words, text, scenario, metrics }: MeteredRun): string |
 
 interface ConsistencyFacts {
   readonly verdicts: Verdicts;
-  /** The balance that the confirmed payments leave, if a replica holds another. */
+  /**
+   * The balance that the confirmed payments should leave. It is set only if some replica holds a
+   * different balance.
+   */
   readonly expectedBalance: AmountRange | undefined;
-  /** True if a phone's balance is wrong although its answer was no anomaly. */
+  /** True if a phone's balance is wrong, although its answer was not an anomaly. */
   readonly isPhoneWrong: boolean;
-  /** True in a lesson, whose viewer cannot be told to switch the traffic on. */
+  /**
+   * True in a lesson, where the meter must not suggest switching the traffic on, because the viewer
+   * cannot do that.
+   */
   readonly isScripted: boolean;
 }
 
 export interface ConsistencyReading extends MeterReading {
-  /** The line that gives the right balance. */
+  /** The sentence that states the correct balance, or null if the balance is not wrong. */
   readonly shouldBe: string | null;
   /** True if the checker has something to explain. */
   readonly hasExplanation: boolean;
 }
 
-/** The checker's verdict. A pass says that it is guaranteed, and has no tick beside a wrong balance. */
+/**
+ * Returns the checker's verdict for the meter. A pass is worded as a guarantee, but gets no tick if
+ * the balance is wrong.
+ */
 function consistencyVerdict(run: MeteredRun, { consistency }: Verdicts, isBalanceWrong: boolean) {
   if (consistency.grade !== 'good') return consistency;
   return isBalanceWrong
@@ -297,7 +340,8 @@ export function consistencyMeter(
   const { now, judged } = metrics.live;
   const { merges, isRegister, settings } = focusOf(scenario);
   const hasAnomalies = metrics.wholeRun.anomalies > 0;
-  // While no answer has been wrong, a replica with another balance is only behind.
+  // Call the balance wrong only with further evidence. If no answer has been wrong, a replica with
+  // a different balance is merely lagging.
   const isBalanceWrong =
     !!expectedBalance && (hasAnomalies || isPhoneWrong || (merges && !isVoted(mode)));
   const verdict = consistencyVerdict(run, verdicts, isBalanceWrong);
@@ -319,7 +363,8 @@ export function consistencyMeter(
   const withoutFigure = { ...common, share: null, bars: [] };
   if (isAgreed) return { ...withoutFigure, gloss: '', tone: 'agreed', statement: text.agreed };
   if (!isRegister) {
-    // No checker judges these answers one by one, so the meter tells of the replicas or of the invariant.
+    // No checker judges these answers individually, so report on the replicas' convergence or on
+    // the invariant instead.
     const isBroken = verdicts.brokenInvariant !== null || verdict.grade === 'bad';
     return {
       ...withoutFigure,
@@ -335,7 +380,8 @@ export function consistencyMeter(
   const few = text.ofFew({ right: counts.answered, count: counts.closed });
   return {
     ...common,
-    // An agreed answer counts towards the figure, but the label must not call it right.
+    // Answers with the outcome `agreed` count towards the percentage, but lack a lost write, so use
+    // a label that does not call them right.
     gloss: hasAgreed
       ? glossOf(run, Infinity, text.glossAfterLoss, few)
       : glossOf(run, counts.closed, text.gloss, few),

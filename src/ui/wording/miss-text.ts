@@ -1,4 +1,8 @@
-/** Says where a replay could not give a fault the machine, the leader or the stop that it was meant for. */
+/**
+ * Explains why a recorded fault missed its target in a replay. A fault is meant for a certain
+ * machine, leader or step of a request, which may not exist when the run is replayed with other
+ * settings.
+ */
 import { latestMiss } from '../../engine/internal.ts';
 import type { MissedMeaning } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
@@ -17,7 +21,10 @@ export function missText(words: Messages, { intervention, misses, leader }: Miss
     : text.otherLeader({ host, leader: placeName(words, leader) });
 }
 
-/** Null unless one of the faults that the dashboard counts has missed. */
+/**
+ * Returns the explanation for the latest fault in the dashboard's time window that missed its
+ * target, or null if no fault did.
+ */
 export function missOnScreen(
   words: Messages,
   { run, summary: { resolution, outcomes, absentTarget } }: Pick<CaptionedRun, 'run' | 'summary'>,

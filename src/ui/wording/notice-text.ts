@@ -12,7 +12,8 @@ export function noticeText(words: Messages, notice: Notice): string {
   const rerouted = { via: placeName(words, text('via')), extraLatency: number('extra') };
   const passing = number('isViaDown') === 1 ? ` ${notices.passesDown}` : '';
   switch (noticeKey) {
-    // Generic text for notices about interventions, used if their specific text failed to load.
+    // Fall back to generic text for notices about interventions, in case their specific text failed
+    // to load.
     case 'handDone':
       return notices.notFetched;
     case 'handNothing':

@@ -1,4 +1,7 @@
-/** One sentence on what the same run gives under the other mode. */
+/**
+ * Builds the sentence that says how the same run turns out under the other consistency mode (AP
+ * instead of CP, or vice versa).
+ */
 import { modePreset, protocolSettingsOf, isSafeguardBug } from '../../engine/internal.ts';
 import type { Scenario, Mode } from '../../engine/internal.ts';
 import type { DashboardMessages } from '../meters/text/en.ts';
@@ -18,10 +21,16 @@ interface MeasuredMode {
   readonly outcomes: ShownOutcomes;
 }
 
-/** A side that answers this share has lost no more than an election costs. */
-const MOSTLY = 0.75;
-/** So many requests to a replica that was down, for each of the others, leave nothing to say of those. */
-const MOSTLY_DOWN = 10;
+/**
+ * A side that answers at least this share of its requests counts as available. An ordinary leader
+ * election can fail the rest.
+ */
+const MIN_AVAILABLE_SHARE = 0.75;
+/**
+ * If requests to crashed replicas outnumber all other requests by this factor, there is too little
+ * data for a sentence.
+ */
+const MAX_DOWN_RATIO = 10;
 
 function answersText(
   words: Messages,
@@ -29,18 +38,20 @@ function answersText(
   scenario: Scenario,
   { availability, sides, refused, down, window }: ShownOutcomes,
 ): string {
-  // Just after a crash, no request may have gone to that replica yet.
+  // Also check the list of faults, because just after a crash no request may have gone to that
+  // replica yet.
   const hasDown = down > 0 || window.faults.some((kind) => /crash|pause/.test(kind));
   if (availability.answered === availability.closed) return hasDown ? text.allWorking : text.all;
   if (availability.answered === 0) return text.none;
   const silent = sides.filter(({ answered }) => answered === 0);
   const rest = sumAvailability(sides.filter(({ answered }) => answered > 0));
-  // Naming sides implies that the others are answered. Clients that reach no replica are not refused.
+  // Name the unanswered sides only if the other sides are mostly answered, as the sentence implies,
+  // and if most failures are refusals. Clients that reach no replica do not count as refused.
   const isBySide =
     refused - down > rest.closed - rest.answered &&
     silent.length > 0 &&
     sides.every(({ answered, closed, hosts }) =>
-      answered === 0 ? hosts.length > 0 : answered >= MOSTLY * closed,
+      answered === 0 ? hosts.length > 0 : answered >= MIN_AVAILABLE_SHARE * closed,
     );
   const ids = silent.map((side) => sideId(scenario, side));
   return isBySide
@@ -48,7 +59,10 @@ function answersText(
     : text[down > 0 ? 'shareWorking' : 'share']({ percent: availabilityText(availability) });
 }
 
-/** The mode's name, with whatever else differs from the run on display. */
+/**
+ * Returns the other mode's name, followed by anything else in which its run differs from the
+ * displayed run.
+ */
 function nameWithDifferences(
   { other: text }: DashboardMessages,
   scenario: Scenario,
@@ -65,7 +79,10 @@ function nameWithDifferences(
   return differences.length > 0 ? `${name} (${differences.join('; ')})` : name;
 }
 
-/** Null until one of the window's requests has ended. */
+/**
+ * Returns the sentence about the other mode, or null if too few of its requests have finished to
+ * say anything.
+ */
 export function otherModeText(
   words: Messages,
   text: DashboardMessages,
@@ -76,13 +93,16 @@ export function otherModeText(
   const { metrics, outcomes } = other;
   const mode = nameWithDifferences(text, scenario, other, shown);
   const { availability, anomalies: count, verdict, overdue, hasWaitingSide } = outcomes;
-  // "Every request" is unfounded while some wait past their deadline, or a side has only waited.
+  // Do not claim that every request was answered while some are overdue, or while a side has only
+  // pending requests.
   const isTooEarly = overdue > 0 || hasWaitingSide;
   if (availability.closed === 0 || (isTooEarly && availability.answered === availability.closed))
     return null;
-  // With every replica down, only the odd request that meets the repair is counted.
-  if (MOSTLY_DOWN * availability.closed < outcomes.down) return null;
-  // Under traffic, the first requests to end are the quick refusals, or those of an election.
+  // Say nothing if nearly all requests went to replicas that were down. The few that remain merely
+  // coincided with the repair.
+  if (MAX_DOWN_RATIO * availability.closed < outcomes.down) return null;
+  // With background traffic, wait for more requests before reporting an outage. The first to finish
+  // are quick refusals, or failures during an election.
   const hasTraffic = scenario.clients.some(({ workload }) => workload);
   if (availability.answered === 0 && hasTraffic && availability.closed < LEAST_FOR_OUTAGE)
     return null;

@@ -1,4 +1,7 @@
-/** The parts of a caption that explain the figures. They read the same window as the dashboard. */
+/**
+ * Builds the parts of a caption that explain the outcomes of requests. They cover the same time
+ * window as the dashboard, so that the caption and the meters agree.
+ */
 import { raftTiming, runsUserCode, serialLevelIn, quorumOverlap } from '../../engine/internal.ts';
 import { windowLabel } from './outcome-parts.ts';
 import type { Messages } from '../text/en.ts';
@@ -21,16 +24,19 @@ import { amountAsked } from './phone-text.ts';
 const shownOutcomes = ({ summary, showWholeRun = false }: CaptionedRun) =>
   outcomesIn(summary, showWholeRun);
 
-/** "₹400 + ₹300", or "3 × ₹400 + ₹300". */
+/** Formats amounts as a sum, such as "₹400 + ₹300" or "3 × ₹400 + ₹300". */
 function sumText(amounts: readonly number[]): string {
   const terms = [...new Set(amounts)].map((amount) => {
-    const times = amounts.filter((one) => one === amount).length;
+    const times = amounts.filter((other) => other === amount).length;
     return times > 1 ? `${times} × ${rupees(amount)}` : rupees(amount);
   });
   return terms.join(' + ');
 }
 
-/** What went wrong with the user's own requests in the window, if anything did. */
+/**
+ * Describes what went wrong with the user's own requests in the time window, or returns null if
+ * nothing did.
+ */
 export function ownAnomalyText(words: Messages, state: CaptionedRun): string | null {
   const { example, window } = shownOutcomes(state);
   if (!example?.record?.byHand || !hasPlainWallets(state.scenario)) return null;
@@ -53,7 +59,10 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
   });
 }
 
-/** How the mode can give anomalies in a healthy network. Null if it cannot, or if that is unknown. */
+/**
+ * Returns how the current mode can produce anomalies in a healthy network, or null if it cannot or
+ * that is unknown.
+ */
 function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null {
   const mode = currentMode(state);
   if (isVoted(mode) || runsUserCode(mode)) return null;
@@ -68,7 +77,10 @@ function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null 
   return serial ? null : 'race';
 }
 
-/** The cause of the window's anomalies that no fault explains, since the network or the mode last changed. */
+/**
+ * Returns the cause of the anomalies that no fault explains, or null if there are none. It
+ * considers only anomalies in the time window since the network or the mode last changed.
+ */
 export function causeWithoutFault(state: CaptionedRun): ReturnType<typeof weaknessOf> {
   const { violations, periods, epoch } = state.summary;
   const { anomalies, window } = shownOutcomes(state);
@@ -83,18 +95,25 @@ export function causeWithoutFault(state: CaptionedRun): ReturnType<typeof weakne
   return weakness === 'race' && !has('fork') ? 'lag' : weakness;
 }
 
-/** What the window's requests met, in a sentence without numbers: a screen reader announces every change. */
+/**
+ * Returns a sentence about the outcomes of the window's requests. It has no numbers, because a
+ * screen reader would announce every change in them.
+ */
 function effectText({ caption }: Messages, state: CaptionedRun): string {
   const { anomalies, availability, example } = shownOutcomes(state);
   if (availability.answered < availability.closed)
     return anomalies > 0 ? caption.unansweredAndWrong : caption.unanswered;
   if (anomalies === 0) return '';
-  // The example is an anomaly that a fault caused, if there is one.
+  // The example is an anomaly caused by a fault whenever there is one. So if the example is due to
+  // lag, no fault caused any anomaly.
   const isLag = example?.violation?.cause.kind === 'lag' && causeWithoutFault(state) === 'lag';
   return isLag ? caption.lagGoesOn : caption.wrong;
 }
 
-/** Says if requests have gone unanswered since the latest fault or repair. */
+/**
+ * Returns a sentence that says that requests have gone unanswered since the latest fault or repair,
+ * or '' if all were answered.
+ */
 export function unansweredSinceText(
   { caption }: Messages,
   state: Pick<CaptionedRun, 'summary'>,
@@ -104,14 +123,20 @@ export function unansweredSinceText(
   return answered === 0 ? caption.allUnanswered : caption.unanswered;
 }
 
-/** What the faults in force have done. The window may still be that of a fault which has since been repaired. */
+/**
+ * Describes the effect of the active faults. If the time window still belongs to an earlier fault
+ * that has been repaired, only the requests since the latest fault are described.
+ */
 export function faultEffectText(words: Messages, state: CaptionedRun): string {
   const since = unansweredSinceText(words, state);
   const isOver = shownOutcomes(state).window.until !== null;
   return isOver || since === words.caption.allUnanswered ? since : effectText(words, state);
 }
 
-/** How long the playground was without a leader, if it has found one since the faults last changed. */
+/**
+ * Says how long the playground's cluster had no leader. Returns null unless it has elected a leader
+ * since the faults last changed.
+ */
 export function leaderlessText(
   { caption }: Messages,
   { summary, run }: CaptionedRun,
@@ -121,14 +146,19 @@ export function leaderlessText(
   return isNews ? caption.leaderless({ duration }) : null;
 }
 
-/** Names the repaired fault, and what it cost in answers. Empty if nothing was asked. */
-function priceText(words: Messages, { summary }: CaptionedRun): string {
+/**
+ * Names the repaired fault, and says how many requests it left unanswered. Returns '' if there were
+ * no requests.
+ */
+function faultImpactText(words: Messages, { summary }: CaptionedRun): string {
   const { caption } = words;
-  // The window may hold only the last stretch of several faults. The price is that of them all.
+  // Prefer the totals over all overlapping faults, because the time window may cover only their
+  // last part.
   const paid = summary.wholeFault ?? summary.outcomes;
   const { availability, refused, timedOut, notSent, down, window } = paid;
   const failed = refused + timedOut + notSent - down;
-  // An answer that waited for the repair lowers the share, but was neither refused nor timed out.
+  // Give the counts only if they add up. A late answer that waited for the repair lowers the
+  // percentage, but was neither refused nor timed out.
   const hasCounts = failed > 0 && failed === availability.closed - availability.answered;
   const price = caption.price({
     during: windowLabel(words, window),
@@ -152,53 +182,64 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
     return [headline.repaired, own ?? (effectText(words, state) || free.joined)];
   const quote = own ?? (example ? anomalyText(words, state.scenario, example) : '');
   if (lostWrite > 0) {
-    // Any other fault can lose a write in its own way, such as a crash before the disk has synced.
+    // Blame last-write-wins only after network faults. Other faults lose writes in other ways, such
+    // as a crash before the disk has synced.
     const isByConflict =
       !isVoted(currentMode(state)) &&
       window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
-    // The sentence is about the headline. One of several losses says less than their cause does.
+    // The second line must explain the headline. If conflicts lost several writes, naming that
+    // cause says more than describing one of them.
     const isQuoted = example?.outcome === 'lostWrite' && (lostWrite === 1 || !isByConflict);
     const cause = isByConflict ? caption.lastWriteWins : free.joined;
     const isByClock =
       own !== null &&
       window.faults.includes('skew') &&
       /skew|lww/.test(example?.lostWrite?.cause ?? '');
-    // The meter and the right balance cover the whole run, so the headline counts the same losses.
+    // Count the lost writes of the whole run in the headline, as the meter and the correct balance
+    // do.
     const title = headline.lost({ lostWriteCount: state.summary.wholeRun.lostWrite });
     if (isByClock) return [title, caption.lostByClock];
     return [title, isQuoted ? anomalyText(words, state.scenario, example) : cause];
   }
   if (anomalies > 0) return [headline.someWrong({ wrongAnswerCount: anomalies }), quote];
-  const price = priceText(words, state);
-  if (!price) return [headline.repaired, restingLine(words, state)];
-  // An anomaly from outside this fault's window is still on screen.
+  const price = faultImpactText(words, state);
+  if (!price) return [headline.repaired, idleLine(words, state)];
+  // Do not claim that no answer was wrong if the run has an earlier anomaly, which is still on
+  // screen.
   const isClean = state.summary.wholeRun.anomalies === 0;
   return [isClean ? headline.noneWrong : headline.repaired, price];
 }
 
-function restingLine({ free }: Messages, { lock, summary, scenario }: CaptionedRun): string {
-  // A read-only run must not invite the viewer to act.
+function idleLine({ free }: Messages, { lock, summary, scenario }: CaptionedRun): string {
+  // In a read-only run, do not invite the viewer to act.
   if (lock !== 'none') return free.joined;
   const isBusy = summary.phones.length === 0 || scenario.clients.some(({ workload }) => workload);
   const prompt = isBusy ? free.cutOne : free.act;
   return hasPlainWallets(scenario) ? prompt : `${free.joined} ${prompt}`;
 }
 
-/** What there is to tell while no fault is in force. */
+/**
+ * Decides what the caption should be about while no fault is active: the last repair, or anomalies
+ * that need no fault.
+ */
 function healthyNews(state: CaptionedRun) {
   const { example } = shownOutcomes(state);
   const { kind, until } = state.summary.outcomes.window;
   const isPlain = hasPlainWallets(state.scenario);
   const isOwn = isPlain && example?.record?.byHand === true;
-  // A write can be lost before any answer shows a violation.
+  // Fall back to the mode's known weakness for the user's own request, because a write can be lost
+  // before any answer shows a violation.
   const cause = causeWithoutFault(state) ?? (isOwn && kind === 'run' ? weaknessOf(state) : null);
-  // The user's latest experiment is more recent news than the repair.
+  // Talk about the repair, unless the user has caused an anomaly since then.
   const isAboutRepair =
     isPlain && isRepaired(state) && !(isOwn && cause !== null && example.dueAt >= until!);
   return { cause, isOwn, isAboutRepair };
 }
 
-/** The kind of anomaly that the headline names. Null if it names none, and the caption quotes the window's example. */
+/**
+ * Returns the kind of anomaly that the headline names. Returns null if it names none, in which case
+ * the caption describes an example instead.
+ */
 export function announcedAnomaly(state: CaptionedRun): 'lostWrite' | 'staleRead' | null {
   const { kind, until } = state.summary.outcomes.window;
   if (kind === 'fault' && until === null) return null;
@@ -211,7 +252,7 @@ export function announcedAnomaly(state: CaptionedRun): 'lostWrite' | 'staleRead'
   return staleRead > 0 ? 'staleRead' : null;
 }
 
-/** The caption while every replica works and hears every other. */
+/** Returns the caption for when every replica is running and can reach every other replica. */
 export function healthyCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
   const { summary, scenario } = state;
@@ -230,19 +271,20 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
   if (announcedAnomaly(state) === 'lostWrite') return [headline.lostToLag, free.race];
   if (announcedAnomaly(state) === 'staleRead') return [headline.lag, free.lag];
   if (cause !== null) return [headline.anomalies, own ?? free[cause]];
-  // An anomaly from before a mode switch says nothing about the current mode.
+  // Ignore an anomaly from before a mode switch, because it says nothing about the current mode.
   const isCurrent = example && (!summary.epoch.switched || example.dueAt >= summary.epoch.since);
   if (isCurrent && hasPlainWallets(scenario))
     return [headline.anomalies, own ?? anomalyText(words, scenario, example)];
 
   const wallets = Object.keys(settings.initial).length;
-  // Plain wallets have had their own caption after a repair.
-  const price = isRepaired(state) ? priceText(words, state) : '';
+  // A repair reaches this point only in runs without plain wallets. The others were handled by
+  // `repairedCaption` above.
+  const price = isRepaired(state) ? faultImpactText(words, state) : '';
   const wrong = summary.outcomes.anomalies > 0 ? ` ${caption.wrong}` : '';
-  const line = price ? price + wrong : restingLine(words, state);
+  const line = price ? price + wrong : idleLine(words, state);
   const replicaCount = summary.replicaHosts.length;
   const crowdSize = scenario.crowd?.size ?? 0;
-  // Naming the other customers explains why the balance falls although neither phone has paid.
+  // Mention the other customers, to explain why the balance falls although neither phone has paid.
   if (wallets === 1)
     return [
       crowdSize > 1

@@ -1,10 +1,16 @@
-/** The outcomes of a window in words, for the page, its exports and the command line. */
+/**
+ * Formats the outcomes of the requests in a time window. The page, its exports and the command line
+ * all use these functions.
+ */
 import { ANOMALY_OUTCOMES, UNANSWERED_OUTCOMES } from '../../engine/internal.ts';
 import type { Micros, OutcomeCounts, OutcomeWindow, Outcomes } from '../../engine/internal.ts';
 import { wholeSeconds } from '../text/format.ts';
 import type { OutcomeMessages } from '../text/page/outcomes/en.ts';
 
-/** A window's name on screen, where the bar's clock is the only one. */
+/**
+ * Returns the name of a time window for display on screen. It includes no running duration, because
+ * the bottom bar already shows the time.
+ */
 export function windowLabel(
   { outcomes: { window: text } }: OutcomeMessages,
   { kind, since: startTime, until: endTime, faults, partial }: OutcomeWindow,
@@ -14,13 +20,14 @@ export function windowLabel(
   if (kind === 'named' && startTime === 0 && endTime === null) return text.soFar;
   if (kind === 'named' || partial)
     return endTime === null ? text.since({ startTime }) : text.between({ startTime, endTime });
-  // Links that are cut one by one are a single fault, but a partition for only a part of the window.
+  // Do not count the partition as a separate fault. Cutting links one by one is a single fault,
+  // which becomes a partition partway through the window.
   const kinds = faults.includes('cut') ? faults.filter((fault) => fault !== 'partition') : faults;
   const names: Partial<Record<string, string>> = text.during;
   return kinds.length > 1 ? text.during.several : (names[kinds[0]!] ?? text.during.one);
 }
 
-/** A window's name in a report, with the duration of a fault. */
+/** Returns the name of a time window for a report. A fault's window includes its duration. */
 export function windowName(
   words: OutcomeMessages,
   window: OutcomeWindow,
@@ -34,7 +41,10 @@ export function windowName(
   return `${label} · ${until === null ? wholeSeconds(now - since) : ended({ duration: until - since })}`;
 }
 
-/** "6 lost writes + 2 at risk": a write is not called lost while a live replica still holds it. */
+/**
+ * Formats the lost writes, such as "6 lost writes + 2 at risk". A write is only at risk, not lost,
+ * while a live replica still holds it.
+ */
 export function lossText(
   { outcomes: { count } }: OutcomeMessages,
   { lostWrite, atRisk = 0 }: Pick<OutcomeCounts, 'lostWrite' | 'atRisk'>,
@@ -45,7 +55,7 @@ export function lossText(
   return atRisk === lostWrite ? held : `${lost} + ${held}`;
 }
 
-/** The kinds of anomaly that occurred. Their counts add up to `anomalies`. */
+/** Returns a text for each kind of anomaly that occurred. Their counts add up to `anomalies`. */
 export const anomalyParts = (words: OutcomeMessages, outcomes: OutcomeCounts) =>
   ANOMALY_OUTCOMES.filter((figure) => outcomes[figure] > 0).map((figure) => ({
     figure,
@@ -55,7 +65,7 @@ export const anomalyParts = (words: OutcomeMessages, outcomes: OutcomeCounts) =>
         : words.outcomes.count[figure]({ count: outcomes[figure] }),
   }));
 
-/** "96 anomalies = 90 stale reads + 6 lost writes". */
+/** Formats the anomalies as a sum, such as "96 anomalies = 90 stale reads + 6 lost writes". */
 function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
   const parts = anomalyParts(words, outcomes).map(({ text }) => text);
   const sum = words.outcomes.count.anomalies({ count: outcomes.anomalies });
@@ -73,7 +83,10 @@ const nonZero = (
     outcomes[figure] > 0 ? words.outcomes.count[figure]({ count: outcomes[figure] }) : [],
   );
 
-/** The settled requests and their outcomes, which add up. */
+/**
+ * Formats the number of finished requests, followed by the count of each outcome. The counts add up
+ * to the total.
+ */
 export function outcomeSum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
   const aside = (figure: Figure): string =>
     nonZero(words, outcomes, [figure])
@@ -88,7 +101,10 @@ export function outcomeSum(words: OutcomeMessages, outcomes: OutcomeCounts): str
   return parts.length === 0 ? sum : `${sum}: ${parts.join(', ')}`;
 }
 
-/** What stands beside availability, because the share alone would hide it. */
+/**
+ * Returns the notes shown beside the availability percentage, on what it would otherwise hide:
+ * retries, requests to replicas that were down, and overdue requests.
+ */
 export const availabilityNotes = (
   words: OutcomeMessages,
   outcomes: OutcomeCounts & Pick<Outcomes, 'firstTry'>,

@@ -1,4 +1,7 @@
-/** Words and grades for the outcomes of a window, shared by every screen that shows a total. */
+/**
+ * Words and grades the outcomes of the requests in a time window. Every screen that shows totals
+ * uses this module.
+ */
 import type {
   Availability,
   Scenario,
@@ -17,11 +20,15 @@ import { readsIn } from '../../worker/shared/metrics.ts';
 
 export { anomalyParts, lossText } from './outcome-parts.ts';
 
-/** Names the stretch of the run that a window counts, by the machine that went down where that began it. */
+/**
+ * Returns the name of a time window. If the window began with a crash, the name mentions the
+ * crashed machine.
+ */
 export function windowLabel(words: Messages, window: OutcomeWindow, isWholeRun = false): string {
   const down = window.partial?.crashed;
   const duration = (window.until ?? Infinity) - window.since;
-  // In whole seconds, it could begin and end at the same time.
+  // Name a window shorter than a second by its duration, because in whole seconds its start and end
+  // could be the same.
   if (window.partial && duration < 1_000_000) return words.outcomes.window.last({ duration });
   if (!down) return plainWindowLabel(words, window, isWholeRun);
   const { sinceDown, whileDown } = words.outcomes.window;
@@ -29,7 +36,7 @@ export function windowLabel(words: Messages, window: OutcomeWindow, isWholeRun =
   return label({ place: shortPlaceName(words, down) });
 }
 
-/** Grades the window's availability. Requests that wait too long rule out `good`. */
+/** Grades the window's availability. The grade is never `good` while requests are overdue. */
 export function outcomeGrade({ availability, overdue }: Outcomes): Grade {
   const grade = availabilityGrade(availability);
   return overdue > 0 && grade !== 'bad' ? 'partial' : grade;
@@ -49,18 +56,24 @@ export interface GradedText {
   readonly text: string;
 }
 
-/** The rows that judge a run. Every strategy and mode gets the same rows, so that they can be compared. */
+/**
+ * The verdicts on a run. Every strategy and mode gets the same set of verdicts, so that they can be
+ * compared.
+ */
 export interface Verdicts {
-  /** CAP's C. */
+  /** The verdict on linearizability, the C of CAP. */
   readonly consistency: GradedText;
   readonly convergence: GradedText;
-  /** The invariant that the data on display has broken, if any. */
+  /** A text about the invariant that the displayed data has violated, or null. */
   readonly brokenInvariant: string | null;
 }
 
 /**
- * No row is `good` beside an anomaly or a broken invariant, be it one that the metrics do not cover (`hasOtherBreach`).
- * `isOrdered`: a majority orders the writes, which promises linearizability even for data that merges.
+ * Returns the verdicts on a run. No verdict is `good` if there is an anomaly or a violated
+ * invariant.
+ *
+ * Set `hasOtherBreach` for a violated invariant that the metrics do not cover. Set `isOrdered` if a
+ * majority orders the writes, which guarantees linearizability even for data that merges.
  */
 export function verdictsOf(
   { outcomes: { verdict: text } }: Messages,
@@ -92,7 +105,8 @@ export function verdictsOf(
     if (hasAnomaly) return graded('bad', text[verdict === 'lostWrite' ? 'lost' : verdict]);
     return graded('none', merges && !isOrdered ? text.notPromised : text.unchecked);
   };
-  // Replicas that cannot reach each other may hold the same values, but have not converged.
+  // Do not report convergence during a partition. Replicas that cannot reach each other may hold
+  // the same values without having converged.
   const sides = metrics.periods.at(-1)?.sides ?? [];
   const isOnOneSide = sides.some(({ hosts }) => settings.hosts.every((id) => hosts.includes(id)));
   const agreement =
@@ -106,7 +120,10 @@ export function verdictsOf(
   };
 }
 
-/** Why a window without anomalies is not green: nobody was answered, or the settings give no guarantee. */
+/**
+ * Returns why a window without anomalies is not graded green, for example because no request was
+ * answered or the settings give no guarantee. Returns null if there is no such reason.
+ */
 export function neutralReason(metrics: Metrics, outcomes: Outcomes) {
   const { verdict, requests } = outcomes;
   if (verdict === 'noAnswers' && requests > 0) return 'unanswered';
@@ -116,8 +133,9 @@ export function neutralReason(metrics: Metrics, outcomes: Outcomes) {
 }
 
 /**
- * Returns the availability of reads and of writes if they differ by much, and by more than chance would make them.
- * `only` names the kind that is served, if the other is unavailable.
+ * Returns the availability of reads and of writes if the difference is large and statistically
+ * significant, and otherwise null. `only` names the kind that is served, if the other kind is
+ * unavailable.
  */
 export function compareKinds(reads: Availability, writes: Availability) {
   if (reads.closed === 0 || writes.closed === 0) return null;

@@ -7,6 +7,10 @@ import { fibreName, personName } from '../text/names.ts';
 import { amountAsked, wordsOf, writeVerb } from './phone-text.ts';
 import type { Places } from './places.ts';
 
+/**
+ * What is needed to build the event log's sentences: the translated text, the scenario and the
+ * names of its places.
+ */
 export interface TextContext {
   readonly words: Messages;
   readonly inspectorText: InsideMessages;
@@ -18,7 +22,10 @@ export function nameOfClient({ words, scenario }: TextContext, record: Operation
   return personName(words, scenario.clients[record.client]?.id ?? '');
 }
 
-/** The event log's sentences for the data that `record` is about. */
+/**
+ * Returns the event log's sentences for the kind of data, such as money or seats, that `record`
+ * acts on.
+ */
 export function feedOf({ words, inspectorText }: TextContext, record: OperationRecord) {
   const { subject } = wordsOf(words, record);
   return subject ? inspectorText.feedAbout(subject) : inspectorText.feed;
@@ -32,6 +39,10 @@ export function operationName(context: TextContext, record: OperationRecord): st
   return whose[writeVerb(record)]({ clientName, amount: amountAsked(record) });
 }
 
+/**
+ * Provides the names of the replicas, cables and operations that a sentence about one logged event
+ * refers to.
+ */
 export class SentenceParts {
   private readonly context: TextContext;
   private readonly event: LogEvent;

@@ -1,4 +1,4 @@
-/** What became of a payment of the user's that got no answer. */
+/** Builds the caption that explains what happened to a payment of the user's that got no answer. */
 import { SECOND } from '../../engine/internal.ts';
 import type { PaymentEffect } from '../../engine/internal.ts';
 import { currentMode, isVoted } from '../../app/run/main-service.ts';
@@ -8,8 +8,11 @@ import { subjectOf } from './caption-facts.ts';
 import type { CaptionedRun, Headlined } from './caption-facts.ts';
 import { amountAsked } from './phone-text.ts';
 
-/** How long it is news after the timeout, and again after the repair that may decide it. */
-const NEWS_FOR = 8 * SECOND;
+/**
+ * How long the caption is shown after the payment times out, and again after a repair, which may
+ * decide the payment's outcome.
+ */
+const CAPTION_DURATION = 8 * SECOND;
 
 function reasonText(words: Messages, state: CaptionedRun, effect: PaymentEffect): string {
   const { why: text } = words.unanswered;
@@ -26,14 +29,16 @@ export function unansweredCaption(words: Messages, state: CaptionedRun): Headlin
   const { time, outcomes, faultsChangedAt } = summary;
   const client = scenario.clients[operation.client]!.id;
   if (outcomes.window.since > operation.finishedAt) return null;
-  // One who broke something at its stop waits for this, so it stays until the next fault or repair.
+  // If the user injected a fault while stepping through this payment, they are waiting for its
+  // result. So keep the caption until the next fault or repair.
   const last = run.interventions.findLast(({ at }) => at <= time);
   const isAwaited = last?.meant?.stop?.client === client && faultsChangedAt <= operation.finishedAt;
   const since = Math.max(operation.finishedAt, outcomes.window.until ?? 0);
-  const isNews = effect.result !== 'open' && time - since < NEWS_FOR;
+  const isNews = effect.result !== 'open' && time - since < CAPTION_DURATION;
   if (!isAwaited && !isNews) return null;
   const payment = { clientName: personName(words, client), amount: amountAsked(operation) };
-  // Otherwise 100 % could stand beside a request that got no answer.
+  // Add a note if the meter does not count this payment. Otherwise it could show 100 % beside a
+  // request that got no answer.
   const isUncounted = operation.invokedAt < outcomes.window.since && state.showWholeRun !== true;
   const { availability } = outcomes;
   const isPerfect = availability.closed > 0 && availability.answered === availability.closed;

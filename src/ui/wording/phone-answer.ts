@@ -1,4 +1,7 @@
-/** What a wallet's phone says about its last request: the answer that it got, and how the engine judged that answer. */
+/**
+ * Builds what a wallet's phone shows about its last request: the answer that it got, and whether
+ * the engine judged that answer correct.
+ */
 import { ANOMALY_OUTCOMES } from '../../engine/internal.ts';
 import type { AmountRange } from '../../engine/internal.ts';
 import type { Phone } from '../../app/state/state.ts';
@@ -11,8 +14,8 @@ import type { PhoneResultText } from './phone-text.ts';
 
 export interface PhoneAnswer {
   /**
-   * Only `right` has a tick. `plain` is for a request that is still open, and for an answer whose balance has changed
-   * since.
+   * The style of the answer. Only `right` gets a tick. `plain` is for a request that is still
+   * pending, and for an answer whose balance has changed since.
    */
   readonly tone: 'right' | 'stale' | 'agreed' | 'refused' | 'plain';
   readonly headline: string;
@@ -22,7 +25,10 @@ export interface PhoneAnswer {
 const isAnomalous = ({ judged }: Phone): boolean =>
   ANOMALY_OUTCOMES.some((anomaly) => anomaly === judged?.outcome);
 
-/** Replaces the tick of a ticket if its answer was not right, or if its balance differs from `shouldBe`. */
+/**
+ * Returns the icon for a phone's last result. A tick is replaced if the answer was not right, or if
+ * its balance differs from `shouldBe`.
+ */
 export function judgedMark(
   phone: Phone,
   mark: MarkKind,
@@ -34,9 +40,11 @@ export function judgedMark(
 }
 
 /**
- * `ticket` is what the client itself knows, and `shouldBe` is the balance that the consistency meter names. The phone
- * names the same balance as the meter whenever it can. Otherwise it uses the past tense for the balance that was right
- * at the time of the answer.
+ * Returns the text and style of a phone's last answer. `ticket` is the result as the client itself
+ * knows it, and `shouldBe` is the correct balance that the consistency meter shows.
+ *
+ * A correction names the same balance as the meter whenever possible. Otherwise it gives, in the
+ * past tense, the balance that was correct at the time of the answer.
  */
 export function phoneAnswer(
   words: Messages,

@@ -6,11 +6,14 @@ import './chart.css';
 
 interface Point {
   readonly at: number;
-  /** Null leaves a gap in the line. */
+  /** The y value. Null leaves a gap in the line. */
   readonly value: number | null;
 }
 
-/** Paths from a marker's centre. A dot is a round line cap, so it stays round in a stretched chart. */
+/**
+ * The SVG path of each marker shape, relative to the marker's centre. A dot is drawn as a round
+ * line cap, so it stays round in a stretched chart.
+ */
 const MARKERS = {
   dot: 'Z',
   ring: 'm-3.5,0a3.5,3.5 0 1 0 7,0a3.5,3.5 0 1 0 -7,0',
@@ -23,18 +26,21 @@ interface Series {
   readonly points: readonly Point[];
   readonly colour?: string | undefined;
   readonly dashes?: string | undefined;
-  /** The line's `data-style`, for a stylesheet. */
+  /** The value of the line's `data-style` attribute, which stylesheets can select on. */
   readonly lineStyle?: string;
   readonly marker?: keyof typeof MARKERS;
-  /** By default all points of a short series; of a long one, the last and those that no line reaches. */
+  /**
+   * The points that get a marker. By default, a short series marks every point, and a long series
+   * marks its last point and any isolated points.
+   */
   readonly markedPoints?: readonly Point[];
-  /** Stands at the end of the line. */
+  /** Text drawn at the end of the line. */
   readonly label?: string;
 }
 
 interface ChartProps extends ChartLayout {
   readonly series: readonly Series[];
-  /** Drawn behind the lines. */
+  /** Extra SVG content, drawn behind the lines. */
   readonly children?: ReactNode;
 }
 
@@ -49,7 +55,10 @@ function defaultMarks(points: readonly Point[]): readonly Point[] {
   );
 }
 
-/** A line chart. It is hidden from screen readers: give them the same numbers as text or in a table. */
+/**
+ * Draws a line chart. The chart is hidden from screen readers, so callers must also give its
+ * numbers as text or in a table.
+ */
 export function Chart({ width, height, x, y, series, children }: ChartProps) {
   const xOf = ({ at }: Point): number => x.scale(at);
   const yOf = ({ value }: Point): number => y.scale(value ?? 0);

@@ -24,6 +24,9 @@ export function ChartFigure(props: {
 const PHONE_WIDTH = 340;
 const measureWidth = ({ clientWidth }: HTMLElement): number | null => clientWidth || null;
 
-/** The width of a `.chart-place`, in which a chart is drawn to scale so that its text keeps its size. */
+/**
+ * Returns the width in pixels of a chart's container (a `.chart-place`). Charts are drawn at their
+ * real width, rather than scaled, so that their text keeps its size.
+ */
 export const useChartWidth = (place: RefObject<HTMLElement | null>): number =>
   useMeasured(place, measureWidth, PHONE_WIDTH);

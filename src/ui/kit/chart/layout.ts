@@ -14,7 +14,7 @@ export interface ChartLayout {
   readonly y: Axis;
 }
 
-/** Sizes are in pixels and assume 12 to 13 px text. */
+/** The space around the plot. All sizes here are in pixels, and assume text of 12 to 13 px. */
 const MARGIN = { left: 38, top: 8, right: 14, bottom: 22 };
 const CHARACTER_WIDTH = 6.6;
 const LABEL_GAP = 15;
@@ -35,7 +35,10 @@ export interface LinearLayoutOptions {
   readonly formatValue: (value: number) => string;
 }
 
-/** Two linear axes from zero, and the edges of the plot between them. */
+/**
+ * Lays out a chart with two linear axes that start at zero. Returns the axes and the edges of the
+ * plot area.
+ */
 export function linearLayout(options: LinearLayoutOptions) {
   const { width, topPadding = 0, labels = [], hasWholeValues } = options;
   const { left } = MARGIN;

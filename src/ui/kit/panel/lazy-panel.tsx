@@ -6,7 +6,10 @@ import { Guard } from '../guard.tsx';
 import { usePanelChunk } from '../lazy.ts';
 import type { Load } from '../lazy.ts';
 
-/** A panel that throws is closed, since its Close button goes with it. */
+/**
+ * Loads a panel's code and renders the panel. If the panel throws, it is closed automatically,
+ * because its Close button would disappear with it.
+ */
 export function LazyPanel({ load }: { readonly load: Load<ComponentType> }) {
   const { store, actions } = useShell().app;
   const view = usePanelChunk(load);

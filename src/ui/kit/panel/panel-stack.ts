@@ -1,4 +1,7 @@
-/** The stack of panels that led to the open one, used by its Back button. */
+/**
+ * The stack of panels that the user passed through to reach the open panel. The panel's Back button
+ * uses it.
+ */
 import { createContext } from 'react';
 import { panelOf } from '../../../app/state/panels.ts';
 import type { PanelId } from '../../../app/state/state.ts';

@@ -17,14 +17,17 @@ export interface PanelProps {
   readonly children: ReactNode;
 }
 
-/** Replaces the sheet as the frame of the panels below it. */
+/**
+ * A context for the component in which a `Panel` renders its title and content. By default that is
+ * `Sheet`.
+ */
 export const PanelFrame = createContext<ComponentType<PanelProps> | null>(null);
 
 export function Panel(props: PanelProps) {
   return createElement(use(PanelFrame) ?? Sheet, props);
 }
 
-/** A dialog over the right column, or a bottom sheet on phones. */
+/** Renders a panel as a dialog over the right column, or as a bottom sheet on phones. */
 function Sheet(props: PanelProps) {
   const words = useMessages();
   const actions = useActions();
@@ -44,7 +47,7 @@ function Sheet(props: PanelProps) {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
-    // After Back, focus the row that had opened the panel which the user just left.
+    // After Back, focus the row that opened the panel the user just left.
     const rows = justClosed && `[data-panel=${justClosed}], [data-panel=${panelOf(justClosed)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, justClosed]);

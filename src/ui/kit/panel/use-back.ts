@@ -5,6 +5,9 @@ import { enterOverlay, leaveOverlay } from '../back.ts';
 import { useShell } from '../context.ts';
 import { PanelStackContext } from './panel-stack.ts';
 
+/**
+ * Registers the open panel in the browser's history, so that Back closes it and Forward reopens it.
+ */
 export function useBack(): void {
   const { app } = useShell();
   const { previous } = use(PanelStackContext);

@@ -9,7 +9,7 @@ export function useCover(covers: boolean): void {
     if (!covers) return undefined;
     const below = [...document.querySelectorAll('.stage, .page, .striped, .lent, .skip-links')];
     const onKeyDown = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
-      // Escape closes a nested dialog first.
+      // If the key was pressed in a nested dialog, let Escape close only that dialog.
       const isNested = target instanceof Element && target.closest('dialog dialog') !== null;
       if (key === 'Escape' && !defaultPrevented && !isNested) openPanel(page);
     };

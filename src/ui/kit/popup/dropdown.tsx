@@ -8,7 +8,10 @@ import './dropdown.css';
 const isInAction = (target: EventTarget): boolean =>
   target instanceof Element && target.closest('a, button') !== null;
 
-/** A button that reveals further controls. Pressing a button or link among them closes it; changing a field does not. */
+/**
+ * Renders a button that opens a popup with more controls. Pressing a button or link in the popup
+ * closes it, but changing a field does not.
+ */
 export function Dropdown(props: {
   readonly className: string;
   readonly label: ReactNode;
@@ -36,7 +39,8 @@ export function Dropdown(props: {
           ref={list}
           className="dropdown-list"
           role="presentation"
-          // The focus moves first, so that a dialog which the press opens returns it to a button that still exists.
+          // Focus the dropdown's button before the click is handled. If the click opens a dialog,
+          // the dialog can then return the focus to a button that still exists.
           onClickCapture={({ target }) => {
             if (isInAction(target)) button.current?.focus();
           }}

@@ -8,17 +8,26 @@ import type {
 } from '@floating-ui/dom';
 import type { RefObject } from 'react';
 
-/** An element, or a part of a drawing. A rectangle is relative to the popup's offset parent, which it then stays in. */
+/**
+ * What a popup is attached to: an element, or a rectangle in a drawing. A rectangle is relative to
+ * the popup's offset parent, and the popup is then kept inside that parent.
+ */
 export type Anchor = RefObject<Element | null> | Rect;
 
 export interface PlacementOptions {
-  /** Sides of the anchor, of which the first with enough room is taken; or `centre`, on top of the anchor. */
+  /**
+   * The sides of the anchor to try, in order. The first side with enough room is used. `centre`
+   * puts the popup on top of the anchor.
+   */
   readonly preferredSides: readonly [Placement, ...Placement[]] | 'centre';
   /** Pixels between the popup and its anchor. */
   readonly gap?: number;
   /** Pixels between the popup and the edge of the visible area. */
   readonly margin?: number;
-  /** Where no side has enough room, the popup gets `--available-height` instead of covering its anchor. */
+  /**
+   * If true and no side has enough room, the popup's CSS variable `--available-height` lets it
+   * shrink instead of covering its anchor.
+   */
   readonly shrinksToFit?: boolean;
 }
 
@@ -49,7 +58,7 @@ export function positionConfig(
   };
 }
 
-const partOf = (parent: Element, { x, y, width, height }: Rect): VirtualElement => ({
+const virtualElementIn = (parent: Element, { x, y, width, height }: Rect): VirtualElement => ({
   contextElement: parent,
   getBoundingClientRect: () => {
     const { left, top } = parent.getBoundingClientRect();
@@ -57,10 +66,13 @@ const partOf = (parent: Element, { x, y, width, height }: Rect): VirtualElement 
   },
 });
 
-/** Places `element`, and again whenever it or its anchor moves. Returns a function that stops this. */
+/**
+ * Positions `element` at its anchor, and again whenever either of them moves. Returns a function
+ * that stops the updates.
+ */
 export function followAnchor(element: HTMLElement, anchor: Anchor, options: PlacementOptions) {
   const parent = element.offsetParent ?? document.body;
-  const reference = 'current' in anchor ? anchor.current : partOf(parent, anchor);
+  const reference = 'current' in anchor ? anchor.current : virtualElementIn(parent, anchor);
   if (!reference) return undefined;
   const config = positionConfig(options, 'current' in anchor ? undefined : parent);
   const strategy = getComputedStyle(element).position === 'fixed' ? 'fixed' : 'absolute';

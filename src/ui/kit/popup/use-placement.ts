@@ -4,7 +4,10 @@ import type { Anchor, PlacementOptions, followAnchor as FollowAnchor } from './p
 
 let loaded: typeof FollowAnchor | undefined;
 
-/** Floating UI is 7 KB gzipped, and no popup is open before the first interaction. */
+/**
+ * Loads the code that positions popups. It is loaded lazily because Floating UI is 7 KB gzipped,
+ * and no popup is open before the first interaction.
+ */
 export async function loadPlacement(): Promise<void> {
   const { followAnchor } = await import('./placement.ts');
   loaded = followAnchor;
@@ -17,7 +20,8 @@ function followOnceLoaded(
 ): () => void {
   let isOpen = true;
   let stop: (() => void) | undefined;
-  // Transparent rather than hidden, so that it can take the focus. If the download fails, it shows unplaced.
+  // Make the popup transparent while the code loads. A hidden popup could not take the focus. If
+  // the download fails, the popup is shown without being positioned.
   element.style.opacity = '0';
   const show = (): void => {
     element.style.opacity = '';
@@ -30,7 +34,10 @@ function followOnceLoaded(
   };
 }
 
-/** Keeps a positioned element at its anchor while either moves or resizes. A closed popup has no anchor. */
+/**
+ * Keeps a popup positioned at its anchor while either of them moves or resizes. Pass a null anchor
+ * while the popup is closed.
+ */
 export function usePlacement(
   popup: RefObject<HTMLElement | null>,
   anchor: Anchor | null,
@@ -41,7 +48,8 @@ export function usePlacement(
     if (!element || !anchor) return undefined;
     return (loaded ?? followOnceLoaded)(element, anchor, options);
   });
-  // Compared by value, so that a render in every frame measures nothing.
+  // Compare the anchor and options by value, so that a component that renders on every frame does
+  // not trigger a new measurement each time.
   const anchorKey = anchor && 'current' in anchor ? anchor : JSON.stringify(anchor);
   const optionsKey = JSON.stringify(options);
   // oxlint-disable-next-line react/exhaustive-effect-dependencies

@@ -2,18 +2,22 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import type { RefObject } from 'react';
 
 interface PopupOptions {
-  /** For a popup that stays mounted while it is closed. */
+  /** Whether the popup is open. Only needed for a popup that stays mounted while it is closed. */
   readonly isOpen?: boolean;
-  /** The control that opens the popup. It counts as inside. Without it, the focus returns to where it was. */
+  /**
+   * Returns the control that opens the popup. A press on this control does not count as an outside
+   * press, and the focus returns to it on closing. By default, the focus returns to where it was
+   * before.
+   */
   readonly trigger?: () => Element | null | undefined;
-  /** What takes the focus on opening. By default it stays where it is. */
+  /** The element that gets the focus when the popup opens. By default, the focus does not move. */
   readonly initialFocus?: 'popup' | 'first-button';
   /** A selector for the elements outside that may take the focus without closing the popup. */
   readonly allowsFocusOn?: string;
   readonly onClose: () => void;
 }
 
-/** Innermost last. */
+/** The open popups, from outermost to innermost. */
 const openPopups: RefObject<HTMLElement | null>[] = [];
 
 function focus(element: Element | null | undefined): void {
@@ -22,8 +26,11 @@ function focus(element: Element | null | undefined): void {
 }
 
 /**
- * Closes a popup at a press outside it, when the focus leaves it, and at Escape. Escape closes only the innermost popup,
- * and restores the focus. So does the returned function, which is for the popup's own buttons.
+ * Closes a popup when the user presses outside it, moves the focus out of it, or presses Escape.
+ * Escape closes only the innermost popup, and restores the focus.
+ *
+ * Returns a function for the popup's own buttons, which also closes the popup and restores the
+ * focus.
  */
 export function usePopup(
   popup: RefObject<HTMLElement | null>,
@@ -33,12 +40,14 @@ export function usePopup(
   const mayHoldFocus = (element: Element | null): boolean =>
     allowsFocusOn !== undefined && element?.closest(allowsFocusOn) != null;
   const close = (): void => {
-    // The page behind a modal dialog cannot take the focus.
+    // Close a modal dialog first, because the page behind it cannot take the focus while it is
+    // open.
     if (popup.current instanceof HTMLDialogElement) popup.current.close();
     if (!mayHoldFocus(document.activeElement)) focus(trigger?.() ?? focusedBefore.current);
     onClose();
   };
-  // The listeners must outlive a render: one that is added again during a press never hears that press.
+  // Use effect events so that the listeners are not re-added on each render. A listener that is
+  // re-added during a press would miss that press.
   const onPressOrFocus = useEffectEvent(({ type, target }: Event): void => {
     if (!(target instanceof Element)) return;
     const isInside = [popup.current, trigger?.()].some((part) => part?.contains(target));
@@ -46,7 +55,7 @@ export function usePopup(
   });
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || openPopups.at(-1) !== popup) return;
-    // The same Escape must not close the panel or page underneath.
+    // Stop the event, so that the same Escape does not also close the panel or page underneath.
     event.preventDefault();
     event.stopPropagation();
     close();
@@ -57,7 +66,7 @@ export function usePopup(
     if (!element?.contains(document.activeElement)) focusedBefore.current = document.activeElement;
     if (initialFocus) focus(initialFocus === 'popup' ? element : element?.querySelector('button'));
     openPopups.push(popup);
-    // In the capture phase, because the map stops the propagation of its pointer events.
+    // Listen in the capture phase, because the map stops the propagation of its pointer events.
     addEventListener('pointerdown', onPressOrFocus, true);
     addEventListener('focusin', onPressOrFocus, true);
     addEventListener('keydown', onKeyDown, true);

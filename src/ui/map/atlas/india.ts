@@ -20,6 +20,7 @@ function decodePolyline(steps: readonly number[]): LonLat[] {
   return places;
 }
 
+/** The outlines of the land around India. */
 export const ABROAD: readonly LandRing[] = land.land.map((steps, i) => ({
   id: `abroad-${i}`,
   kind: 'abroad',
@@ -33,18 +34,20 @@ export const COUNTRY: readonly LandRing[] = country.outline.map((steps, i) => ({
   points: decodePolyline(steps),
 }));
 
-type Shapes<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
+/** A value for each shape of the map: on a wide screen, on a phone, and in a low strip. */
+type ByMapShape<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 
+/** Where a city's value label (`sign`), hosts and client pin are placed on the map. */
 export interface CityDrawing {
-  readonly sign: Shapes<SignSpot>;
+  readonly sign: ByMapShape<SignSpot>;
   /** Direction in which the city's hosts fan out on the map, in degrees anticlockwise from east. */
-  readonly hostFanAngle: Shapes<number>;
-  readonly pinOffset: Shapes<{ readonly dx: number; readonly dy: number }>;
+  readonly hostFanAngle: ByMapShape<number>;
+  readonly pinOffset: ByMapShape<{ readonly dx: number; readonly dy: number }>;
 }
 
-const always = <T>(value: T): Shapes<T> => ({ wide: value, phone: value, low: value });
+const always = <T>(value: T): ByMapShape<T> => ({ wide: value, phone: value, low: value });
 
-const onPhones = <T>(wide: T, phone: T): Shapes<T> => ({ wide, phone, low: phone });
+const onPhones = <T>(wide: T, phone: T): ByMapShape<T> => ({ wide, phone, low: phone });
 
 export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   mumbai: {
@@ -79,11 +82,11 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
 export interface BankDrawing {
   /** Offset of each bank from its city, in drawing units; far enough that the user can cut the link between them. */
   readonly offsetsFromCity: Readonly<
-    Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>
+    Record<string, ByMapShape<{ readonly dx: number; readonly dy: number }>>
   >;
-  readonly signs: Readonly<Record<string, Shapes<SignSpot>>>;
+  readonly signs: Readonly<Record<string, ByMapShape<SignSpot>>>;
   readonly pinOffsets: Readonly<
-    Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>
+    Record<string, ByMapShape<{ readonly dx: number; readonly dy: number }>>
   >;
   readonly curvatures: Readonly<Record<string, number>>;
 }

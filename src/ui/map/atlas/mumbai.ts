@@ -15,18 +15,27 @@ export interface SignSpot {
   readonly dy: number;
 }
 
+/** The closed outline of one piece of land. */
 export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
 }
 
+/**
+ * Everything needed to draw one scenario's map: the land, the positions of hosts and clients, the
+ * cables and the label placements. Offsets are in drawing units, which scale with the size of the
+ * map.
+ */
 export interface MapAtlas {
   readonly id: string;
   readonly hosts: Readonly<Record<string, LonLat>>;
   /** Points that must fit in the viewport in addition to the network. */
   readonly pointsInView?: readonly LonLat[];
-  /** Points of a country's outline. They fit in the viewport too, unless the network would become too small to use. */
+  /**
+   * The points of a country's outline. The map fits them into the viewport too, unless the network
+   * would then be too small to use.
+   */
   readonly outline?: readonly LonLat[];
   /** Mercator (the default) preserves angles, for cities; conic preserves areas, for countries. */
   readonly projection?: 'mercator' | 'conic';
@@ -37,7 +46,10 @@ export interface MapAtlas {
     readonly fibre: string;
     readonly a: string;
     readonly b: string;
-    /** Curvature: sideways offset divided by length. Negative values bend to the other side. `presenter`, for presenter view, defaults to `phone`. */
+    /**
+     * The cable's curvature per screen type, as sideways offset divided by length. Negative values
+     * bend to the other side. The value for presenter view defaults to `phone`.
+     */
     readonly curvature: {
       readonly wide: number;
       readonly phone: number;
@@ -66,7 +78,10 @@ export interface MapAtlas {
   /** Layout overrides for phones (`phone`) and for short, wide viewports (`shortScreen`). */
   readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'hostOffsets' | 'clients'>>;
   readonly shortScreen?: MapAtlas['phone'];
-  /** Further overrides for a phone's map that is a mere strip, as above a mechanism view. */
+  /**
+   * Additional overrides for when a phone's map is only a low strip, for example above a diagram of
+   * the protocol.
+   */
   readonly strip?: MapAtlas['phone'];
 }
 
@@ -157,7 +172,8 @@ export const MUMBAI: MapAtlas = {
     },
   },
   clients: CLIENTS,
-  // Four labels do not fit one above another, so Nariman Point's changes places with Asha.
+  // Four labels do not fit in one column on a low strip, so Nariman Point's label swaps sides with
+  // Asha's pin.
   strip: {
     signs: {
       'nariman-point': onStrip({ side: 'east', dx: 1.2, dy: 1.1 }),

@@ -6,6 +6,7 @@ import type { SignedAtlas } from './use-atlas.ts';
 
 type Shape = 'wide' | 'phone' | 'low';
 
+/** Returns whether the scenario has all the bank sites for which there is a predefined layout. */
 export const hasDrawnBanks = ({ sites }: Scenario): boolean =>
   Object.keys(BANK_DRAWING.offsetsFromCity).every((bank) => sites.some(({ id }) => id === bank));
 

@@ -1,4 +1,7 @@
-/** A popup that lists the replicas sharing a map label. It becomes interactive once the label is selected. */
+/**
+ * A popup that lists the replicas that share one city's label on the map. It is a read-only preview
+ * until the user selects the label.
+ */
 import { useRef, useState } from 'react';
 import type { SignModel } from '../render/map-model.ts';
 import type { SignBox } from '../render/layout.ts';
@@ -55,7 +58,7 @@ export function CityPreview({ box, replicas }: CardProps) {
   );
 }
 
-const closing = (action: MapAction, close: () => void): MapAction => {
+const withCloseFirst = (action: MapAction, close: () => void): MapAction => {
   const { secondaryActions } = action;
   const run = (): void => {
     close();
@@ -65,7 +68,7 @@ const closing = (action: MapAction, close: () => void): MapAction => {
     ...action,
     run,
     ...(secondaryActions && {
-      secondaryActions: secondaryActions.map((each) => closing(each, close)),
+      secondaryActions: secondaryActions.map((secondary) => withCloseFirst(secondary, close)),
     }),
   };
 };
@@ -95,7 +98,7 @@ export function CityCard({
   const row = replicas.findIndex(({ host }) => host === chosen);
   const action = chosen === null ? null : actionOf(chosen);
   return (
-    // The lint rule is off because the handler only shields the map from events.
+    // The lint rule is off because the handler only stops events from reaching the map.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <fieldset
       ref={all}
@@ -127,7 +130,7 @@ export function CityCard({
         <ActionMenu
           key={chosen}
           at={chosenRow}
-          action={closing(action, close)}
+          action={withCloseFirst(action, close)}
           onDone={() => setChosen(null)}
         />
       )}

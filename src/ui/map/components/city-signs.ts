@@ -1,6 +1,6 @@
 /**
- * Merges the map labels of a city's replicas into one. It shows a status light per replica, and the value if the
- * replicas agree.
+ * Merges the map labels (signs) of a city's replicas into one label. The merged label shows a
+ * status light per replica, and the value if the replicas agree.
  */
 import type { SignModel } from '../render/map-model.ts';
 import type { Messages } from '../../text/en.ts';
@@ -45,12 +45,13 @@ function valueOf(
   );
   const [first = replicas[0]!, ...others] = holding;
   const widest = first.widestValue === undefined ? {} : { widestValue: first.widestValue };
-  // Replicas on one side that are equally stale or fresh hold different numbers only while a write is on its way.
-  const isNumber = (one: SignModel): boolean =>
-    one.widestValue === undefined && /\d/.test(one.value);
-  const isAlike = (one: SignModel): boolean =>
-    one.value === first.value ||
-    ([one, first].every(isNumber) && one.side === first.side && one.stale === first.stale);
+  // Treat two numbers as equal if their replicas are on the same side of a partition and equally
+  // stale or fresh. Such values differ only briefly, while a write is being replicated.
+  const isNumber = (replica: SignModel): boolean =>
+    replica.widestValue === undefined && /\d/.test(replica.value);
+  const isAlike = (replica: SignModel): boolean =>
+    replica.value === first.value ||
+    ([replica, first].every(isNumber) && replica.side === first.side && replica.stale === first.stale);
   if (others.every(isAlike)) return { value: first.value, ...widest };
   const longest = holding
     .map((replica) => replica.widestValue ?? replica.value)
@@ -58,7 +59,10 @@ function valueOf(
   return { value: map.differ, widestValue: longest };
 }
 
-/** The refusal of replicas that share a label, if all the working ones refuse. */
+/**
+ * Returns the refusal text for a shared label if all its working replicas refuse requests, and
+ * otherwise undefined.
+ */
 function refusalOf(replicas: readonly SignModel[]): SignModel['refusalText'] {
   const working = replicas.filter(
     ({ statusLight }) => statusLight !== 'crashed' && statusLight !== 'paused',
@@ -66,7 +70,10 @@ function refusalOf(replicas: readonly SignModel[]): SignModel['refusalText'] {
   return working.every(({ refusalText }) => refusalText) ? working[0]?.refusalText : undefined;
 }
 
-/** What a city's replicas show on each side of a partition. Empty unless the sides have their colours. */
+/**
+ * Returns the text to show for each side of a partition that has replicas in this city. The list is
+ * empty until the sides have been assigned colours.
+ */
 const sidesOf = (
   words: Messages,
   replicas: readonly SignModel[],
@@ -91,9 +98,9 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
   const storing = replicas.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : replicas;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);
-  const speaking = own.length > 0 ? own : candidates;
+  const displayed = own.length > 0 ? own : candidates;
   const { value, note, isNegative, unreachableWarning } =
-    speaking.find((replica) => replica.statusLight !== 'crashed') ?? speaking[0]!;
+    displayed.find((replica) => replica.statusLight !== 'crashed') ?? displayed[0]!;
   const rankOf = ({ status }: SignModel): number => status?.priority ?? -Infinity;
   const { status, isRivalPrimary } = replicas.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
   const shown = own.length > 0 ? valueOf(words, own) : { value };

@@ -10,14 +10,15 @@ import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
 import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
-/** Hosts are drawn on a circle of radius `REACH` around their city, at most `WIDEST_STEP` degrees apart. */
-const REACH = 1.6;
-const WIDEST_STEP = 52;
+/** The radius of the circle on which hosts are drawn around their city, in drawing units. */
+const FAN_RADIUS = 1.6;
+/** The largest angle between two neighbouring hosts on that circle, in degrees. */
+const MAX_FAN_STEP = 52;
 const RADIANS = Math.PI / 180;
-const MIDDLE = 80;
+const CENTRE_LONGITUDE = 80;
 
 /** Minimum span of the map in degrees, enough to recognise the part of the country. */
-const LEAST_SPAN = 8;
+const MIN_SPAN_DEGREES = 8;
 
 /** The convex hull of India with its islands: if these points fit in the viewport, the whole country does. */
 const OUTLINE = polygonHull(
@@ -33,9 +34,9 @@ type Cities = Record<string, string[]>;
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
   for (const { id, site } of hosts) {
-    const region = sites.find((one) => one.id === site)?.region ?? '';
+    const region = sites.find((candidate) => candidate.id === site)?.region ?? '';
     const hub =
-      sites.some((one) => one.id === region) && !hosts.some((host) => host.site === region);
+      sites.some((candidate) => candidate.id === region) && !hosts.some((host) => host.site === region);
     (cities[hub ? region : site] ??= []).push(id);
   }
   return cities;
@@ -44,7 +45,8 @@ function citiesOf({ sites, hosts }: Scenario): Cities {
 type Shape = 'wide' | 'phone';
 
 export function countryAtlasOf(scenario: Scenario): SignedAtlas {
-  // A lone rack is drawn as several are: at its true position it would hide its city.
+  // Fan out a city's only rack just like several racks. At its true position the rack would hide
+  // the city.
   const isRack = (city: string): boolean =>
     scenario.fibres.some(({ id, b }) => id === `${city}-1-link` && b === city);
   const shared = Object.entries(citiesOf(scenario)).filter(
@@ -85,7 +87,7 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
   const atlas: SignedAtlas = {
     id: scenario.name,
     projection: 'conic',
-    pointsInView: cornersOf(Object.values(nodes), LEAST_SPAN),
+    pointsInView: cornersOf(Object.values(nodes), MIN_SPAN_DEGREES),
     smoothingPasses: 1,
     ...(!isDiagram(scenario) && { outline: OUTLINE }),
     hosts: nodes,
@@ -113,7 +115,7 @@ function signsOf(
     places.map((id) => {
       const drawn = CITY_DRAWINGS[id]?.sign;
       if (drawn) return [id, { wide: drawn.wide, phone: drawn.phone }];
-      return [id, signOn((nodes[id]?.[0] ?? 0) <= MIDDLE)];
+      return [id, signOn((nodes[id]?.[0] ?? 0) <= CENTRE_LONGITUDE)];
     }),
   );
 }
@@ -126,17 +128,20 @@ function racksOf(
     shared.flatMap(([place, hosts]) =>
       hosts.map((host, i) => [
         host,
-        fanned(CITY_DRAWINGS[place]?.hostFanAngle[shape] ?? 270, i, hosts.length),
+        fanOffset(CITY_DRAWINGS[place]?.hostFanAngle[shape] ?? 270, i, hosts.length),
       ]),
     ),
   );
 }
 
-/** Offset of host `i`, with the hosts spread evenly around the angle `middle` (degrees). */
-function fanned(middle: number, i: number, of: number): { dx: number; dy: number } {
-  const step = Math.min(WIDEST_STEP, 300 / of);
-  const angle = (middle + (i - (of - 1) / 2) * step) * RADIANS;
-  return { dx: REACH * Math.cos(angle), dy: -REACH * Math.sin(angle) };
+/**
+ * Returns the offset of host `i` from its city. The hosts are spread evenly around the angle
+ * `middle`, in degrees.
+ */
+function fanOffset(middle: number, i: number, hostCount: number): { dx: number; dy: number } {
+  const step = Math.min(MAX_FAN_STEP, 300 / hostCount);
+  const angle = (middle + (i - (hostCount - 1) / 2) * step) * RADIANS;
+  return { dx: FAN_RADIUS * Math.cos(angle), dy: -FAN_RADIUS * Math.sin(angle) };
 }
 
 function cablesOf(

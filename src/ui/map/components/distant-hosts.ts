@@ -16,6 +16,10 @@ export interface DrawnHostPositions {
   readonly offMapDistancesKm: Readonly<Record<string, number>>;
 }
 
+/**
+ * Moves hosts that are far from Mumbai to the edge of the city's map. Positions stay unchanged
+ * unless most hosts are in the city.
+ */
 export function drawnNear(places: Places): DrawnHostPositions {
   const near = Object.entries(places).filter(([, at]) => isInMetro(at));
   const others = Object.entries(places).filter(([, at]) => !isInMetro(at));

@@ -6,6 +6,10 @@ import type { LazyModule } from '../../../app/lazy-module.ts';
 /** The map's menus and popups, loaded when the user first touches the map or opens one of them. */
 export const opened = lazyModule(() => import('./map-popups.tsx'));
 const ghost = lazyModule(() => import('./map-ghost.tsx'));
+/**
+ * The labels of a partition's sides, the quorum counters and the cut tooltip, loaded when they are
+ * first needed.
+ */
 export const drawnPlates = lazyModule(() => import('./plates.ts'));
 
 /** Loads a lazy module once `wanted` is truthy. A failed load is retried when `wanted` changes. */

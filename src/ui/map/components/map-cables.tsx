@@ -20,7 +20,10 @@ interface CableProps {
 export const SCISSORS =
   'M-6.4 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M1.6 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M-2.6 3L4-7M2.6 3L-4-7';
 
-/** Scissors between the link's two ends. `cutPosition` and `gap` are in thousandths of the link's length. */
+/**
+ * Draws the scissors icon in the gap of a cut link. `cutPosition` and `gap` are in thousandths of
+ * the link's length.
+ */
 function Cut({
   curve,
   cutPosition,
@@ -55,7 +58,7 @@ function Cut({
   );
 }
 
-/** A satellite icon at the link's midpoint, crossed out while the link is down. */
+/** Draws a satellite icon at the link's midpoint, crossed out while the link is down. */
 function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolean }) {
   const { x, y } = pointOnCable(props.curve, 500);
   return (
@@ -79,7 +82,10 @@ interface LinesProps extends Pick<CableProps, 'layout' | 'curve'> {
   readonly medium: CableModel['medium'];
 }
 
-/** Memoised, because the map renders whenever a board's value changes. */
+/**
+ * Draws the lines of one link. It is memoised because the map re-renders whenever a replica's value
+ * changes.
+ */
 const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesProps) {
   const { unitPx, cableWidth } = layout;
   const gap = (1300 * cutUnit(curve, unitPx)) / curve.length;

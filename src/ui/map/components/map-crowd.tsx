@@ -8,7 +8,7 @@ import './map-crowd.css';
 const BOXES = 8;
 /** A queue of at least this length is flagged as long. It is well above a normal burst of messages. */
 export const LONG_QUEUE = 24;
-/** The width of the boxes together, in multiples of the type's size. */
+/** The total width of the queue's boxes, as a multiple of the font size. */
 export const QUEUE_WIDTH = 2.8;
 
 export const QueueTag = memo(function QueueTag(props: {
@@ -19,8 +19,8 @@ export const QueueTag = memo(function QueueTag(props: {
 }) {
   const { rect, queueLength } = props;
   const { x, y, height: h } = rect;
-  const type = h / TAG_HEIGHT;
-  const step = (QUEUE_WIDTH * type) / BOXES;
+  const fontSize = h / TAG_HEIGHT;
+  const step = (QUEUE_WIDTH * fontSize) / BOXES;
   return (
     <g
       className="map-queue"
@@ -33,7 +33,7 @@ export const QueueTag = memo(function QueueTag(props: {
         <rect
           key={i}
           className={i < queueLength ? 'map-queue-box' : 'map-queue-free'}
-          x={x + 0.25 * type + i * step}
+          x={x + 0.25 * fontSize + i * step}
           y={y + 0.2 * h}
           width={0.7 * step}
           height={0.6 * h}
@@ -41,9 +41,9 @@ export const QueueTag = memo(function QueueTag(props: {
       ))}
       <text
         className="map-strong"
-        x={x + (QUEUE_WIDTH + 0.35) * type}
-        y={y + h / 2 + 0.35 * type}
-        fontSize={type}
+        x={x + (QUEUE_WIDTH + 0.35) * fontSize}
+        y={y + h / 2 + 0.35 * fontSize}
+        fontSize={fontSize}
       >
         {props.text}
       </text>

@@ -1,11 +1,17 @@
-/** Draws customers with the outcome of their last request. A symbol or a shape repeats what each colour says. */
+/**
+ * Draws customers, coloured by the outcome of their last request. Each outcome also has its own
+ * symbol or shape, so that colour is never the only cue.
+ */
 import { memo } from 'react';
 import { CLIENT_OUTCOMES, clientMark } from '../render/crowd.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
 import type { Point } from '../render/geometry.ts';
 import './map-customers.css';
 
-/** A figure is drawn 20 units wide and 29 high, around its centre. */
+/**
+ * The width of a customer's icon in SVG units. The icon is 29 units high, and is centred on the
+ * origin.
+ */
 const FIGURE_WIDTH = 20;
 const HEAD_AND_BODY =
   'M-5.4-9a5.4 5.4 0 1 0 10.8 0a5.4 5.4 0 1 0-10.8 0M-10 14V8A10 10 0 0 1 10 8v6Z';
@@ -45,7 +51,10 @@ export const CustomerFigure = memo(function CustomerFigure(
   );
 });
 
-/** All dots with the same outcome share one SVG path, since a place may have hundreds. */
+/**
+ * Draws customers as dots. All dots with the same outcome share one SVG path, because a place may
+ * have hundreds of customers.
+ */
 export function CustomerDots(props: {
   readonly spots: readonly Point[];
   readonly outcomes: readonly ClientOutcome[];

@@ -1,4 +1,7 @@
-/** A leader's flag, and the tab that names it. Both are hidden from screen readers, as the board's label says the same. */
+/**
+ * Draws the flag on a leader's map label, and a small tab with its title beside the label. Both are
+ * hidden from screen readers, because the label's accessible name has the same information.
+ */
 import { centreOf } from '../render/geometry.ts';
 import { titlesOf } from '../render/labels.ts';
 import type { Labels } from '../render/labels.ts';
@@ -6,7 +9,10 @@ import { tagType } from '../render/layout.ts';
 import type { MapLayout, SignBox } from '../render/layout.ts';
 import type { SignModel } from '../render/map-model.ts';
 
-/** The flag stands in its board's band. A candidate's is hollow; that of a leader that cannot confirm is struck out too. */
+/**
+ * Draws a flag in the header of a replica's label. A leader's flag is filled and a candidate's is
+ * hollow. If a leader cannot confirm writes, its flag is hollow and crossed out.
+ */
 export function Flag({ box: { rect, headerHeight: h }, sign }: { box: SignBox; sign: SignModel }) {
   if (!sign.isLeader && !sign.isCandidate) return null;
   const flag = 'M.28 .82V.2H.76L.62 .37L.76 .54H.28';
@@ -21,10 +27,13 @@ export function Flag({ box: { rect, headerHeight: h }, sign }: { box: SignBox; s
   );
 }
 
-/** How far a tab reaches under its board, in drawing units. */
+/** How far a title tab extends under the replica's label, in drawing units. */
 const TUCK = 0.5;
 
-/** The tabs are not inside the boards' buttons, whose centres they would shift. Assistive tools click there. */
+/**
+ * Draws the title tabs of leaders and candidates. The tabs are kept outside the labels' buttons,
+ * because they would shift a button's centre, which is where assistive tools click.
+ */
 export function FlagTitles(props: {
   layout: MapLayout;
   signs: readonly SignModel[];

@@ -4,6 +4,7 @@ import { hullsOf } from '../render/hulls.ts';
 import type { HullSide } from '../render/hulls.ts';
 import type { MapLayout } from '../render/layout.ts';
 
+/** Draws a coloured area behind the hosts of each side of a partition. */
 export function MapHulls({ layout, sides }: { layout: MapLayout; sides: readonly HullSide[] }) {
   const key = JSON.stringify(sides, ['hosts', 'sideColour']);
   return useMemo(

@@ -4,7 +4,7 @@ import type { Point } from '../render/geometry.ts';
 import type { SignBox } from '../render/layout.ts';
 import type { SignModel } from '../render/map-model.ts';
 
-/** A ring around a follower's node. It fills clockwise as the replication lag grows. */
+/** Draws a ring around a follower's node. The ring fills clockwise as the replication lag grows. */
 export function LagRing({ at, unitPx, lag }: { at: Point; unitPx: number; lag: number }) {
   const ring = { r: 0.85 * unitPx, pathLength: 1, strokeDasharray: `${lag} 1` };
   return (
@@ -16,7 +16,8 @@ export function LagRing({ at, unitPx, lag }: { at: Point; unitPx: number; lag: n
 }
 
 /**
- * A bar along a follower's map label that shows its replication lag. It leaves room for the stale marker in the corner.
+ * Draws a bar along a follower's map label that shows its replication lag. The bar leaves room for
+ * the stale marker in the corner.
  */
 export function LagBar({
   box,

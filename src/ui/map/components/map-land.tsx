@@ -2,10 +2,16 @@ import { memo, useId } from 'react';
 import { pathOf } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 
-/** The outer share of the neighbouring land's width that is hidden, and the share up to which it fades in. */
+/**
+ * Where the neighbouring land fades in, as fractions of its width from either end. The land is
+ * invisible up to the first fraction, and fully opaque from the second.
+ */
 const FADE = [0.07, 0.2] as const;
 
-/** Where the neighbouring land ends to the west and east, if a wide map shows an end. */
+/**
+ * Returns the x coordinates at which the data of the neighbouring land ends in the west and east,
+ * or null if neither end is in the viewport.
+ */
 function endsInView({ lands, width }: MapLayout) {
   const xs = lands.flatMap(({ kind, polygon }) =>
     kind === 'abroad' ? polygon.map(({ x }) => x) : [],
@@ -22,7 +28,7 @@ export const MapLand = memo(function MapLand({ layout }: { layout: MapLayout }) 
     <>
       <rect className="map-sea" width="100%" height="100%" />
       {ends && (
-        // The atlas is cut off there, which would look like a coast.
+        // Fade the land out where its data ends, because a hard edge would look like a coast.
         <linearGradient id={id} className="map-fade" gradientUnits="userSpaceOnUse" {...ends}>
           {[FADE[0], FADE[1], 1 - FADE[1], 1 - FADE[0]].map((offset, i) => (
             <stop key={offset} offset={offset} stopOpacity={i % 3 === 0 ? 0 : 1} />

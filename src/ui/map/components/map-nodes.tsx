@@ -5,8 +5,9 @@ import type { PlaceModel, SignModel } from '../render/map-model.ts';
 import { nodeRadius } from '../render/pins.ts';
 
 /**
- * A city whose racks are collapsed is a disc with a dot for each. Where a replica is down, or there is none, only the
- * junction of the links is drawn, since they still carry the others' messages.
+ * Draws the network's nodes. A city whose racks are collapsed is one disc with a dot per rack. A
+ * node whose replica has crashed, or that has no replica, is drawn as a small junction, because its
+ * links still carry other replicas' messages.
  */
 export function MapNodes(props: {
   layout: MapLayout;
@@ -21,8 +22,8 @@ export function MapNodes(props: {
     const inside = offsetNodeIds.filter((rack) => collapsedInto[rack] === host);
     const isRack = offsetNodeIds.includes(host);
     const disc = nodeRadius(layout, host, inside.length > 0);
-    const sign = signs.find((one) => one.host === host);
-    const isEmpty = replicaHosts && ![host, ...inside].some((one) => replicaHosts.includes(one));
+    const sign = signs.find((candidate) => candidate.host === host);
+    const isEmpty = replicaHosts && ![host, ...inside].some((id) => replicaHosts.includes(id));
     if (sign ? sign.statusLight === 'crashed' : isEmpty)
       return <circle key={host} className="map-junction" cx={x} cy={y} r={0.2 * unitPx} />;
     return (

@@ -17,7 +17,7 @@ export interface BubblePart {
   readonly sideColour?: SideColour;
 }
 
-/** Draws the current text of each side's label (`chips`) at the place found for it. */
+/** Draws the label (chip) of each side of a partition, at the position that `labels` gives it. */
 export function MapChips(props: {
   layout: MapLayout;
   chips: readonly ChipModel[];
@@ -30,11 +30,13 @@ export function MapChips(props: {
     if (!placed) return null;
     const { x, y, width } = placed.rect;
     const form = FORMS[placed.variant]!;
-    // After a repair, a label of one line gives the loss instead of the name.
+    // After a repair, a label with room for only one line shows how many writes were lost instead
+    // of the side's name.
     const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
     const names = loss ? [loss] : nameLinesOf(chip.name, form);
     const { statement } = chip;
-    // Where the second line lists the lost payments, their number follows the name.
+    // If the second line lists the lost payments, put their count after the name, in the longest
+    // wording that fits.
     const left = width + props.layout.minLabelGap - textWidth(names.at(-1)!, title);
     const lost =
       form.line === 'detail' &&
@@ -80,7 +82,10 @@ interface CounterProps {
   readonly labels?: Labels;
 }
 
-/** A wedge from a counter towards its host, so that it cannot be taken for another's. It never hides another label. */
+/**
+ * Draws a wedge from a vote counter to its host, so that it is clear which host the counter belongs
+ * to. The wedge is left out if it would cover another label.
+ */
 function Pointer({ layout, counter, rect, labels }: CounterProps) {
   const node = layout.nodes[counter.host];
   if (!node) return null;
@@ -192,7 +197,10 @@ const inRow = (parts: readonly BubblePart[], size: number): PlacedPart[] => {
   return row;
 };
 
-/** Tooltip beside the pointer while a cut is drawn. The canvas painter positions its parent group. */
+/**
+ * Draws the tooltip beside the pointer while the user draws a cut. The canvas painter positions its
+ * parent group.
+ */
 export function MapBubble({ layout, parts }: { layout: MapLayout; parts: readonly BubblePart[] }) {
   const size = bubbleType(layout);
   const { width, height } = bubbleSize(layout, parts);

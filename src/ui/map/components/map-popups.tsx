@@ -55,8 +55,8 @@ function City({ layout, model, picked, focused, actions, onDone }: MapPopupsProp
     pickedHost,
   );
   const cityOf = (host: string | null) => {
-    const sign = model.signs.find((one) => one.host === host);
-    const box = layout.signs.find((one) => one.host === host);
+    const sign = model.signs.find((candidate) => candidate.host === host);
+    const box = layout.signs.find((candidate) => candidate.host === host);
     return sign?.replicas && box ? { sign, box, replicas: sign.replicas } : null;
   };
   if (!file) return null;

@@ -49,7 +49,8 @@ export function MapScene(props: MapSceneProps) {
   const drawn = useLazyMapPart(drawnPlates, isDrawingCut || props.sides.length > 1);
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
-    // A prerendered map has another size than its place, and must not lose its outer labels.
+    // Fit the whole map rather than cropping it. A prerendered map does not match its container's
+    // size, and must not lose its outer labels.
     preserveAspectRatio: 'xMidYMid meet',
   };
   const asked = model.cables.filter(({ state }) => state === 'asked').map(({ fibre }) => fibre);
@@ -95,7 +96,10 @@ export function MapScene(props: MapSceneProps) {
           replicaHosts={model.replicaHosts}
         />
         <MapPlaceNames layout={layout} places={model.places ?? []} labels={labels} />
-        {/* React listens for focus on a portal's container, and Chromium would make that a Tab stop. */}
+        {/*
+         * React adds focus listeners to a portal's container, which would make the container a Tab
+         * stop in Chromium. `tabIndex={-1}` prevents that.
+         */}
         <g ref={tagLayerRef} tabIndex={-1} />
         {props.signOverlay}
         {drawn && <drawn.MapChips layout={layout} chips={model.sideLabels} labels={labels} />}

@@ -18,7 +18,7 @@ import { withMovedClients } from '../render/pins.ts';
 import type { CableCutMark } from '../render/stroke.ts';
 import { fitTo } from '../render/text-width.ts';
 
-/** What decides the size of a board. */
+/** Returns the parts of a replica's label (sign) that determine its size. */
 export function signTextOf(sign: SignModel): SignText {
   const { host, name, shortName, note, status, mayLead = false } = sign;
   if (sign.detail === 'name')
@@ -35,7 +35,10 @@ export function signTextOf(sign: SignModel): SignText {
   };
 }
 
-/** Memoised map layout. It is recomputed when a displayed value changes length, not when only its digits change. */
+/**
+ * Returns the memoised map layout. It is recomputed when a displayed value changes length, but not
+ * when only its digits change.
+ */
 export const useLayout = (
   atlas: MapAtlas,
   size: ViewportSize,
@@ -73,7 +76,10 @@ export const useLayout = (
 
 const SAMPLE_FONT_PX = 100;
 
-/** Width of the device's font relative to the font assumed for label sizes. Measured on mount and when fonts load. */
+/**
+ * Returns the width of the actual font relative to the font that label sizes assume. It is measured
+ * on mount and whenever fonts load.
+ */
 const useFontWidth = (): number => {
   const [ratio, setRatio] = useState(1);
   useEffect(() => {
@@ -101,7 +107,7 @@ export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, nu
 
 const linksOf = ({ cables, sameSiteLinks }: MapLayout) => [...cables, ...sameSiteLinks];
 
-/** The partition that would result if the links under the user's drag were also cut. */
+/** Returns the partition that would result if the links under the user's drag were also cut. */
 export const previewOf = (
   layout: MapLayout,
   model: MapModel,
@@ -139,20 +145,25 @@ export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
 export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
   model.signs.find((sign) => sign.host === host)?.replicas;
 
+/** Returns the points on screen at which the given marks cross their cables. */
 export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>
   marks.flatMap(({ fibre, positionPerMille }) => {
     const curve = layout.cables.find((cable) => cable.fibre === fibre);
     return curve ? [pointOnCable(curve, positionPerMille)] : [];
   });
 
-/** The hosts that host `focused` cannot send to, because of a partition or of blocked messages (`blockedFrom`). */
+/**
+ * Returns the hosts that host `focused` cannot send to, because of a partition or of blocked
+ * messages (`blockedFrom`).
+ */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,
   cut: ReadonlySet<string>,
   blockedFrom: (host: string) => readonly string[] = () => [],
 ): ReadonlySet<string> => {
-  // A board that leaves with its scenario never reports that the pointer has left it.
+  // `focused` may name a host of the previous scenario, because a label that is unmounted fires no
+  // pointer-leave event.
   if (focused === null || !(focused in layout.nodes)) return new Set();
   const parts = connectedComponents(Object.keys(layout.nodes), linksOf(layout), cut);
   return new Set([

@@ -1,3 +1,5 @@
+/** Draws the signs: the labels on the map that show each replica's name, value and status. */
+
 import type { SignModel } from '../render/map-model.ts';
 import { centreOf, grown } from '../render/geometry.ts';
 import { ageLine, letterIn } from '../render/age-line.ts';
@@ -17,6 +19,7 @@ interface ValueProps {
   readonly centreY: number;
 }
 
+/** Draws a numeric value with each digit in a cell of fixed width, like a split-flap display. */
 function Flap({
   box,
   value,
@@ -29,7 +32,7 @@ function Flap({
   const left = box.rect.x + box.paddingLeft;
   const baseline = centreY + 0.33 * valueSize;
   return (
-    // One text, so that voice control takes the digits for one number.
+    // Use a single `<text>` element, so that voice control reads the digits as one number.
     <text
       className="map-flap-digits"
       y={baseline}
@@ -52,7 +55,8 @@ function Flap({
 
 function Word({ box, value: text, availableWidth, centreY }: ValueProps) {
   const fitting = (0.95 * availableWidth) / textWidth(text, 1);
-  // A long word is condensed rather than set smaller than the name, so that it stays legible on a projector.
+  // Squeeze a long word horizontally instead of making it smaller than the name, so that it stays
+  // legible on a projector.
   const size = Math.max(box.nameSize, Math.min(0.74 * box.valueSize, fitting));
   return (
     <text
@@ -67,7 +71,10 @@ function Word({ box, value: text, availableWidth, centreY }: ValueProps) {
   );
 }
 
-/** Two rows for a city that is split. The lower one has the label's own colour. */
+/**
+ * Draws two rows of values for a city whose replicas are on different sides of a partition. The
+ * lower row has the label's own colour.
+ */
 function Halves({
   box,
   availableWidth,
@@ -142,7 +149,8 @@ export function SignBoard({
   const bottom = y + height;
   const right = x + width;
   const r = 0.38 * unitPx;
-  // A side's colour or a refusal already says that the replicas differ.
+  // Mark a stale replica with a folded corner, unless a partition side's colour or a refusal
+  // already shows that the replicas differ.
   const isFolded = sign.stale && !sign.detail && !sign.side && !sign.refusalText;
   const fold = isFolded ? 0.6 * unitPx : 0;
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
@@ -157,7 +165,8 @@ export function SignBoard({
   const availableWidth = width - box.paddingLeft - lampsWidth(lamps.length) * unitPx;
   const value = { box, availableWidth, centreY, value: sign.refusalText ?? sign.value };
   return (
-    // Hidden from screen readers, because the enclosing button's label says the same.
+    // Hide the label from screen readers, because the enclosing button's accessible name has the
+    // same information.
     <g
       aria-hidden="true"
       data-colour={sign.side}
@@ -226,7 +235,9 @@ export function MapSigns({
   signs: readonly SignModel[];
   dimmed: ReadonlySet<string>;
   onFocusHost: (host: string | null) => void;
-  /** If undefined, the labels are not buttons. */
+  /**
+   * Called when a label is activated with the keyboard. If undefined, the labels are not buttons.
+   */
   onEnterHost: ((host: string) => void) | undefined;
 }) {
   const { unitPx } = layout;

@@ -1,4 +1,11 @@
-/** Draws a `MapModel` and reports gestures by callback. Needs no store or window, so it can be prerendered. */
+/**
+ * The map component. It draws a `MapModel` and reports the user's gestures through callbacks. It
+ * needs no store or window, so it can be prerendered.
+ *
+ * Its hooks compute the layout for the current size and zoom, place the labels, and interpret
+ * pointer events. `MapScene` renders everything that changes rarely as SVG. Messages in flight
+ * change on every frame, so `usePainter` paints them on a canvas, outside React.
+ */
 import { useRef, useState } from 'react';
 import type { ComponentType, ReactNode, RefObject } from 'react';
 import { MUMBAI } from '../atlas/mumbai.ts';
@@ -43,9 +50,12 @@ import './map.css';
 export interface MapStageProps {
   readonly model: MapModel;
   readonly label: string;
-  /** By default the map is a landmark, of which a page should not have several alike. */
+  /**
+   * Overrides the map's ARIA role. By default the map is a landmark, so pass 'group' if the page
+   * has several maps.
+   */
   readonly role?: 'group';
-  /** Size used until the element is measured, and for the prerendered first frame. */
+  /** The size to use until the element has been measured, and for the prerendered first frame. */
   readonly initialSize: ViewportSize;
   readonly atlas?: MapAtlas;
   /** Which layout to use. The default is the phone layout if the width is below 560 px. */
@@ -54,14 +64,19 @@ export interface MapStageProps {
   readonly view?: MapViewTransform;
   /** Called at most once a frame when a gesture or keyboard focus moves the map. If absent, the view is fixed. */
   readonly onView?: ((view: MapViewTransform) => void) | undefined;
-  /** True inside another page, whose scrolling the map must not take. */
+  /**
+   * True if the map is embedded in a scrolling page, so that it must not capture scroll gestures.
+   */
   readonly isInPage?: boolean;
-  /** While true, nothing is painted. */
+  /** True while the map is scrolled out of view. Nothing is painted on the canvas then. */
   readonly isOutOfView?: boolean;
-  /** Clients and places that take no part. If set, they and the racks of healthy cities are drawn only on demand. */
+  /**
+   * The clients and places that play no part in the run. If this is set, they and the racks of
+   * healthy cities are hidden until the user interacts with the map.
+   */
   readonly collapsibleItems?: CollapsibleItems | undefined;
   readonly resetZoomLabel?: string;
-  /** Says how to operate the map, while the keyboard's focus is on it. */
+  /** Instructions for operating the map with the keyboard, given to screen readers. */
   readonly keysHint?: string;
   /** Areas of the map covered by the page's overlays, in map pixels. */
   readonly reservedAreas?: readonly Rect[];
@@ -72,7 +87,10 @@ export interface MapStageProps {
   readonly canDraw?: boolean;
   /** If true, plays a looping animation that shows how to drag across the cables that the user is asked to cut. */
   readonly showsCutHint?: boolean;
-  /** Supplies the frame to paint. Polled once per animation frame, until the picture stands still. */
+  /**
+   * Supplies the frame to paint. It is polled on every animation frame until the picture stops
+   * changing.
+   */
   readonly frameSource?: FrameSource;
   readonly followFrames?: FollowFrames;
   /**
@@ -103,10 +121,10 @@ export interface MapStageProps {
   readonly onPerson?: (client: string) => void;
   readonly onMoveClient?: ((client: string, host: string) => void) | undefined;
   readonly layers?: MapLayers | undefined;
-  /** HTML controls above the map, which get their places through `useTagBoxes`. */
+  /** HTML controls drawn over the map. They get their positions from `useTagBoxes`. */
   readonly controls?: ReactNode;
   readonly Traffic?: ComponentType<TrafficProps> | undefined;
-  /** Draws a client in place of its pin. */
+  /** A component that draws a client, instead of the default pin. */
   readonly PersonFigure?: ComponentType<PersonFigureProps> | undefined;
   readonly highlights?: HighlightLayers | undefined;
 }
@@ -166,7 +184,8 @@ function useCutting(
     ...strokeCallbacks(props, preview),
     onStart: () => {
       setPicked(null);
-      // A tapped board keeps the focus, and the preview of its list would come back over the new cut.
+      // Clear the focused label. A tapped label keeps the focus, so its popup of replicas would
+      // otherwise reappear over the new cut.
       setFocused(null);
       props.onStrokeStart?.();
     },
@@ -216,7 +235,10 @@ function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | nul
   return { viewport, layout, showDetails };
 }
 
-/** The partition's current sides or, while the user is drawing a cut, the sides that it would create. */
+/**
+ * Returns the partition's current sides or, while the user is drawing a cut, the sides that the cut
+ * would create.
+ */
 function partitionOf(model: MapModel, layout: MapLayout, stroke: Stroke, preview: StrokePreview) {
   const strokeCrossings = new Map(stroke.marks.map((mark) => [mark.fibre, mark.positionPerMille]));
   const usesPreview = stroke.isDrawingCut || model.repairedLinks || model.sideLabels.length < 2;
@@ -239,7 +261,8 @@ export function MapStage(props: MapStageProps) {
   const model = joinedChips(props.model, viewport.layout);
   const cutBefore = cutPlaces(model.cables);
   const pick = (kind: PickedKind) => (id: string) => {
-    // A cable without a menu must not get one later, when the tap is long past.
+    // Do not select a cable that has no action now. Otherwise its menu could pop up long after the
+    // tap, once an action becomes available.
     setPicked(kind === 'cable' && !props.cableAction?.(id) ? null : { kind, id });
     if (kind === 'cable') props.onCable?.(id);
     else if (kind === 'person') props.onPerson?.(id);

@@ -9,7 +9,10 @@ import { LabelsContext } from './use-labels.ts';
 import type { TagLayer } from './use-labels.ts';
 import './map-tags.css';
 
-/** Asks the map to place a layer's tags, most important first. Returns the place of each that has one. */
+/**
+ * Registers a layer's tags (small text labels) for placement on the map. Pass the most important
+ * tag first. Returns each tag's position, or undefined for a tag that has not been placed.
+ */
 export function useTagBoxes(layer: TagLayer, tags: readonly TagModel[]) {
   const { labels, setTags } = use(LabelsContext)!;
   const key = JSON.stringify(

@@ -1,11 +1,17 @@
-/** The built-in Mumbai with several replicas in a place. As India's racks do, they stand beside it and share a label. */
+/**
+ * The map layout for the built-in Mumbai topology when a place has several replicas. As on the map
+ * of India, the extra replicas are drawn beside their place and share its label.
+ */
 import type { Scenario } from '../../../engine/internal.ts';
 import { besideOf, isDrawnTopology } from '../../wording/map-choice.ts';
 import { MUMBAI } from '../atlas/mumbai.ts';
 import { citySigns } from './city-signs.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
-/** Where a place's second and third replica stand clear of its cables, in degrees anticlockwise from east. */
+/**
+ * The directions in which a place's second and third replica are drawn, in degrees anticlockwise
+ * from east. They are chosen to avoid the place's cables.
+ */
 const ANGLES: Readonly<Record<string, readonly number[]>> = {
   'nariman-point': [270, 220],
   worli: [130, 225],
@@ -13,10 +19,13 @@ const ANGLES: Readonly<Record<string, readonly number[]>> = {
   andheri: [100, 235],
   vashi: [300, 60],
 };
-/** Their distance from the place's first replica, in drawing units. */
-const REACH = 1.15;
+/** The distance of the extra replicas from the place's first replica, in drawing units. */
+const RACK_DISTANCE = 1.15;
 
-/** Null for any other topology. */
+/**
+ * Returns the map layout for Mumbai with extra replicas, or null if the scenario has any other
+ * topology.
+ */
 export function mumbaiRacksAtlasOf(scenario: Scenario): SignedAtlas | null {
   const racks = scenario.hosts.filter(({ id, site }) => id === `${site}-2` || id === `${site}-3`);
   const firsts = scenario.hosts.filter((host) => !racks.includes(host));
@@ -31,7 +40,7 @@ export function mumbaiRacksAtlasOf(scenario: Scenario): SignedAtlas | null {
   );
   const offsets = racks.map(({ id, site }) => {
     const angle = (ANGLES[site]![Number(id.at(-1)) - 2]! * Math.PI) / 180;
-    return [id, { dx: REACH * Math.cos(angle), dy: -REACH * Math.sin(angle) }] as const;
+    return [id, { dx: RACK_DISTANCE * Math.cos(angle), dy: -RACK_DISTANCE * Math.sin(angle) }] as const;
   });
   return {
     ...MUMBAI,

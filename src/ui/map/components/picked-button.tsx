@@ -15,6 +15,10 @@ export interface MapAction {
   readonly menuLabel?: string;
 }
 
+/**
+ * The map element that the user has selected: a cable, a replica's label (`sign`) or a client's
+ * pin. Null if nothing is selected.
+ */
 export type Picked = { readonly kind: 'cable' | 'sign' | 'person'; readonly id: string } | null;
 
 type ActionOf = ((id: string) => MapAction | null) | undefined;
@@ -61,14 +65,17 @@ export function PickedButton({
   );
 }
 
-/** Action menu for a map element. It ignores the emulated mouse events that follow the tap that opened it. */
+/**
+ * Renders the action menu for a map element. It ignores the emulated mouse events that follow the
+ * tap that opened it.
+ */
 export function ActionMenu({
   at,
   action,
   kind,
   onDone,
 }: {
-  /** The menu stands beside a rectangle, and is centred on a point or an element. */
+  /** Where the menu appears: beside a rectangle, or centred on a point or an element. */
   at: Anchor;
   action: MapAction;
   kind?: NonNullable<Picked>['kind'] | 'message' | 'messages';

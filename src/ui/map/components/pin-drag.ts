@@ -4,9 +4,10 @@ import type { MapLayout } from '../render/layout.ts';
 import type { DraggedPin, PinDragOptions } from './use-pin-drag.ts';
 import { positionIn } from './use-stroke.ts';
 
-/** A press becomes a drag after `SLACK` pixels. A drop snaps to a host within `REACH_UNITS` map units. */
-const SLACK = 6;
-const REACH_UNITS = 2.6;
+/** The distance in pixels that the pointer must move before a press becomes a drag. */
+const MIN_DRAG_PX = 6;
+/** A dropped pin snaps to a host within this distance, in drawing units. */
+const SNAP_DISTANCE = 2.6;
 
 // These geometry helpers are duplicated on purpose: importing them would add a chunk to the initial page load.
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
@@ -21,7 +22,7 @@ function placeUnder(layout: MapLayout, at: Point): string | null {
     far.set(host, Math.min(far.get(host) ?? Infinity, distanceToRect(at, rect)));
   }
   const [nearest] = [...far].toSorted(([, a], [, b]) => a - b);
-  return nearest && nearest[1] <= REACH_UNITS * layout.unitPx ? nearest[0] : null;
+  return nearest && nearest[1] <= SNAP_DISTANCE * layout.unitPx ? nearest[0] : null;
 }
 
 const pinUnder = ({ target }: ReactPointerEvent): string | null =>
@@ -31,6 +32,10 @@ const pinUnder = ({ target }: ReactPointerEvent): string | null =>
 
 type Event = ReactPointerEvent<HTMLElement>;
 
+/**
+ * Tracks the drag of a client's pin to another host. Each pointer handler returns true if it
+ * consumed the event.
+ */
 export class PinDrag {
   private press: { id: number; client: string; from: Point; dragged: boolean } | null = null;
   private readonly options: () => PinDragOptions;
@@ -64,7 +69,7 @@ export class PinDrag {
     // The button was released without a pointerup event.
     if (event.buttons === 0) return this.onPointerCancel(event);
     if (!press.dragged) {
-      if (distance(press.from, at) < SLACK) return true;
+      if (distance(press.from, at) < MIN_DRAG_PX) return true;
       press.dragged = true;
       event.currentTarget.setPointerCapture(event.pointerId);
       addEventListener('keydown', this.onKey);

@@ -9,7 +9,10 @@ const GAP = 4;
 
 const typeSize = (layout: MapLayout): number => Math.max(14, 0.95 * layout.unitPx);
 
-/** Bounds of the reset-zoom button, which map labels must avoid; null if hidden. Computed without the DOM. */
+/**
+ * Returns the bounds of the reset-zoom button, which map labels must avoid, or null if the button
+ * is hidden. It does not measure the DOM.
+ */
 export const resetZoomButtonRect = (layout: MapLayout, label: string | undefined): Rect | null => {
   if (label === undefined || layout.zoom === 1) return null;
   const size = typeSize(layout);

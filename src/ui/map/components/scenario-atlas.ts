@@ -8,7 +8,7 @@ import type { DrawnHostPositions } from './distant-hosts.ts';
 import { mumbaiRacksAtlasOf } from './mumbai-racks-atlas.ts';
 
 /** Minimum span of the map in degrees: about four kilometres. */
-const LEAST_SPAN = 0.04;
+const MIN_SPAN_DEGREES = 0.04;
 /** Default curvature of a cable, so that two cables between the same sites do not overlap. */
 export const BOW = 0.12;
 /** Curvature of a satellite link on the map, so that it does not overlap a cable between the same sites. */
@@ -19,7 +19,7 @@ const PINS = [
   { dx: 1.95, dy: -1.7 },
 ] as const;
 
-/** A map without land, used while the country's outline is loading or if loading fails. */
+/** Returns a map without land, which is used if the country's outline fails to load. */
 export function bareAtlasOf(scenario: Scenario): MapAtlas {
   return { ...atlasOf(scenario), landRings: [], lakes: [] };
 }
@@ -46,7 +46,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     id: scenario.name,
     hosts,
     offMapDistancesKm,
-    pointsInView: cornersOf(places, LEAST_SPAN),
+    pointsInView: cornersOf(places, MIN_SPAN_DEGREES),
     cables: cablesOf(scenario, nodeAt),
     attachedNodeByHost: besideOf(scenario, nodeAt),
     signs,
@@ -76,6 +76,9 @@ function cablesOf({ fibres }: Scenario, nodeAt: (site: string) => string): MapAt
   });
 }
 
+/**
+ * Returns a label placement to the west or east of a node, the same for wide screens and phones.
+ */
 export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
   const spot: SignSpot = { side: west ? 'west' : 'east', dx: 0, dy: 0 };
   return { wide: spot, phone: spot };
@@ -91,7 +94,7 @@ function personOf(
   return { at: known ? [lon, lat] : (hosts[host] ?? [0, 0]), pinOffset };
 }
 
-/** Opposite corners of a square `span` degrees wide, centred on `places`. */
+/** Returns two opposite corners of a square that is `span` degrees wide and centred on `places`. */
 export function cornersOf(places: readonly LonLat[], span: number): readonly LonLat[] {
   const middle = (values: number[]): number => (Math.min(...values) + Math.max(...values)) / 2;
   const lon = middle(places.map(([x]) => x));

@@ -1,7 +1,10 @@
 import type { SignModel } from '../render/map-model.ts';
 import { LAMP_STEP } from '../render/sign-box.ts';
 
-/** Replica status icon: lit = running, no-entry = refusing, half = read-only, bars = paused, cross = crashed. */
+/**
+ * Draws a replica's status icon: a dot if it is running, a no-entry sign if it is refusing, a half
+ * circle if it is read-only, two bars if it is paused, and a cross if it has crashed.
+ */
 export function StatusLamp({
   x,
   y,
@@ -53,6 +56,10 @@ export function StatusLamp({
 
 const SMALL_LAMP = 0.76;
 
+/**
+ * Returns the status icons to show on a label: one per replica for a city's label, and none on a
+ * simplified label whose replicas are all healthy.
+ */
 export function lampsOf({
   replicas,
   statusLight,

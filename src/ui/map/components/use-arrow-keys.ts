@@ -1,4 +1,7 @@
-/** The map is one Tab stop, and the arrow keys move among its replicas, cables, clients and messages. */
+/**
+ * Keyboard navigation for the map, with a roving tabindex. The map is a single Tab stop, and the
+ * arrow keys move among its replicas, cables, clients and messages.
+ */
 import { useLayoutEffect, useRef } from 'react';
 import type { FocusEvent, KeyboardEvent, RefObject } from 'react';
 
@@ -20,7 +23,10 @@ const partsOf = (stage: HTMLElement): SVGElement[] =>
 export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
   const stop = useRef<Element | null>(null);
   const visited = useRef<Element | null>(null);
-  /** After a press, the arrow keys stay the app's shortcuts, which a clicker sends too. */
+  /**
+   * True if the focus came from the keyboard. After a pointer press, the arrow keys keep working as
+   * the app's shortcuts, which presentation remotes also send.
+   */
   const isByKeyboard = useRef(false);
   const moveStop = (to: Element | null | undefined): void => {
     if (!to || to === stop.current) return;

@@ -14,6 +14,7 @@ import {
 } from '../../wording/map-choice.ts';
 import { keepTrying } from '../../kit/retry.ts';
 
+/** A map layout that may also merge the labels (signs) of several replicas into one. */
 export interface SignedAtlas extends MapAtlas {
   /** Converts the per-host labels into those that this map shows, e.g. by merging all labels in a city into one. */
   readonly mergeSigns?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
@@ -38,7 +39,10 @@ const city = lazyModule(
 const country = lazyModule(
   async (): Promise<AtlasOf> => (await import('./country-atlas.ts')).countryAtlasOf,
 );
-/** Draws the sites at their coordinates while the country's outline cannot be fetched. */
+/**
+ * The fallback that draws only the sites, without land, while the country's outline cannot be
+ * downloaded.
+ */
 const bare = lazyModule(
   async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).bareAtlasOf,
 );

@@ -6,8 +6,9 @@ import type { MapLayout } from '../render/layout.ts';
 import type { MapModel } from '../render/map-model.ts';
 
 /**
- * Returns the layout without its details, and a function that shows or hides them. They also show while the map is
- * zoomed or has the keyboard's focus, and always if `idle` is undefined.
+ * Collapses the map's details, such as idle clients and the racks of healthy cities. Returns the
+ * layout to draw, and a function that shows or hides the details. The details are also shown while
+ * the map is zoomed or has the keyboard focus, and always if `idle` is undefined.
  */
 export function useDetails(
   stage: RefObject<HTMLElement | null>,

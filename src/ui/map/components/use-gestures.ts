@@ -13,16 +13,16 @@ import { usePageScroll } from './use-page-scroll.ts';
 import { useViewMoves } from './use-view-moves.ts';
 
 /**
- * How far to pan to reveal a label or cable with keyboard focus. Null if it is already visible or was focused with a
- * pointer.
+ * Returns how far to pan to reveal a label or cable that has the keyboard focus. Returns null if it
+ * is already visible or was focused with a pointer.
  */
 const panToReveal = (layout: MapLayout, target: Element): Point | null => {
   const part = target.closest<HTMLElement | SVGElement>('[data-host], [data-fibre]');
   if (!part?.matches(':focus-visible')) return null;
   const { host, fibre } = part.dataset;
-  const sign = layout.signs.find((one) => one.host === host);
+  const sign = layout.signs.find((candidate) => candidate.host === host);
   if (sign) return panIntoViewport(layout, sign.rect);
-  const cable = layout.cables.find((one) => one.fibre === fibre);
+  const cable = layout.cables.find((candidate) => candidate.fibre === fibre);
   return cable
     ? panIntoViewport(layout, squareAround(pointOnCable(cable, shownPlace(layout, cable)), 0))
     : null;
@@ -37,7 +37,10 @@ interface MapHandlers extends PointerHandlers {
   readonly onFocus: (event: FocusEvent<HTMLElement>) => void;
 }
 
-/** The map's event handlers. Two fingers pan and zoom, and an element that gets keyboard focus is panned into view. */
+/**
+ * Returns the map's event handlers. Two fingers pan and zoom, and an element that gets the keyboard
+ * focus is panned into view.
+ */
 export const useMapGestures = (
   stage: RefObject<HTMLElement | null>,
   { view, layout }: MapViewport,

@@ -1,4 +1,7 @@
-/** Collects the labels of the model and of every layer, so that they are placed together. */
+/**
+ * Collects the labels of the map's model and the tags of every layer, and places them all in one
+ * pass so that they do not overlap.
+ */
 import { createContext, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { Dispatch, SetStateAction } from 'react';
 import { placeLabels, shapesOf } from '../render/labels.ts';
@@ -12,7 +15,10 @@ import { drawnPlates, useLazyMapPart } from './lazy-parts.tsx';
 import { resetZoomButtonRect } from './reset-zoom-button.tsx';
 import type { MapViewport } from './use-viewport.ts';
 
-/** The layers that have tags, in the order in which they choose their places. */
+/**
+ * The layers that can add tags (small text labels) to the map. Tags of earlier layers are placed
+ * first, and so get the better positions.
+ */
 const TAG_LAYERS = ['controls', 'names', 'customers', 'story', 'faults', 'traffic'] as const;
 export type TagLayer = (typeof TAG_LAYERS)[number];
 
@@ -25,19 +31,22 @@ interface PlacedLabels {
 
 export const LabelsContext = createContext<PlacedLabels | null>(null);
 
-const REST_MS = 160;
+const DEBOUNCE_MS = 160;
 
 /** Debounces the map's zoom and pan. Zooming fully out applies immediately. */
 const useSettledView = (view: MapViewTransform): MapViewTransform => {
   const [rested, setRested] = useState(view);
   useEffect(() => {
-    const timer = setTimeout(() => setRested(view), REST_MS);
+    const timer = setTimeout(() => setRested(view), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [view]);
   return isWholeMap(view) ? view : rested;
 };
 
-/** `layout` is the one on screen, which may leave out some of the viewport's details. */
+/**
+ * Places the map's labels. `layout` is the layout on screen, which may have some of the viewport's
+ * details collapsed.
+ */
 export function useLabels(
   { unzoomedLayout, view }: MapViewport,
   layout: MapLayout,
@@ -50,22 +59,23 @@ export function useLabels(
     TAG_LAYERS.flatMap((layer) => tags[layer] ?? []),
   );
   const plates = useLazyMapPart(drawnPlates, sides.length + others.counters.length);
-  // The frame of a cut is the page's busiest, so the search for the sides' places follows in a task of its own.
+  // Defer placing the labels of a partition's sides to a later render, because the frame in which a
+  // cut happens is already the page's busiest.
   const sidesKey = useDeferredValue(JSON.stringify(sides));
   const key = JSON.stringify(others);
-  const rested = useSettledView(view);
-  const still = rested === view ? layout : null;
+  const settledView = useSettledView(view);
+  const settledLayout = settledView === view ? layout : null;
   const placed = useMemo(() => {
-    const there = still ?? zoomedLayout(unzoomedLayout, rested);
+    const there = settledLayout ?? zoomedLayout(unzoomedLayout, settledView);
     const button = resetZoomButtonRect(there, resetZoomLabel);
     return placeLabels(
       button ? { ...there, overlays: [...there.overlays, button] } : there,
       { ...(JSON.parse(key) as typeof others), sides: JSON.parse(sidesKey) as typeof sides },
       plates,
     );
-  }, [still, unzoomedLayout, rested, resetZoomLabel, key, sidesKey, plates]);
+  }, [settledLayout, unzoomedLayout, settledView, resetZoomLabel, key, sidesKey, plates]);
   return useMemo(
-    () => ({ setTags, labels: still ? placed : carriedLabels(placed, layout, rested, view) }),
-    [still, placed, layout, rested, view],
+    () => ({ setTags, labels: settledLayout ? placed : carriedLabels(placed, layout, settledView, view) }),
+    [settledLayout, placed, layout, settledView, view],
   );
 }

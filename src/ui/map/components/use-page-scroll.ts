@@ -1,4 +1,7 @@
-/** Inside another page, a finger scrolls that page until it has tapped the map. */
+/**
+ * Decides whether touch gestures go to the map or to the page in which it is embedded. Touches
+ * scroll the page until the user taps the map.
+ */
 import { useEffect, useRef, useState } from 'react';
 import type { PointerEvent, RefObject } from 'react';
 import { distance } from '../render/geometry.ts';
@@ -6,10 +9,13 @@ import type { Point } from '../render/geometry.ts';
 import { positionIn } from './use-stroke.ts';
 import type { PointerHandlers } from './use-stroke.ts';
 
-/** A finger that moves further, in pixels, has not tapped. */
+/** A touch that moves further than this many pixels does not count as a tap. */
 const TAP_SLACK = 10;
 
-/** The map gives touches back once the reader has turned to something else, or has scrolled it half away. */
+/**
+ * Calls `release`, which lets touches scroll the page again, when the user presses outside the map,
+ * leaves the window or scrolls.
+ */
 function useRelease(stage: RefObject<HTMLElement | null>, isHeld: boolean, release: () => void) {
   useEffect(() => {
     const element = stage.current;
@@ -23,7 +29,8 @@ function useRelease(stage: RefObject<HTMLElement | null>, isHeld: boolean, relea
       ({ target }) => !element.contains(target as Node) && release(),
       options,
     );
-    // A frame on another origin hears of the host's scrolling in no other way.
+    // Also watch the map's visibility, because a cross-origin iframe gets no scroll events from the
+    // page that embeds it.
     let before: number | undefined;
     const observer = new IntersectionObserver(
       (entries) => {
@@ -41,7 +48,11 @@ function useRelease(stage: RefObject<HTMLElement | null>, isHeld: boolean, relea
   }, [stage, isHeld, release]);
 }
 
-/** Until the first tap, `handlers` hear of a finger's taps only. `data-touch` tells the stylesheet who has the finger. */
+/**
+ * Wraps the map's pointer handlers so that, until the first tap, they get no touch events except
+ * that tap. The `data-touch` attribute tells the stylesheet whether touches go to the page or the
+ * map.
+ */
 export function usePageScroll<Handlers extends PointerHandlers>(
   stage: RefObject<HTMLElement | null>,
   isInPage: boolean,

@@ -1,6 +1,10 @@
 /**
- * Paints in-flight messages and the user's link-cutting line on a canvas. Has its own animation loop, to avoid a React
- * render per frame. The loop stops once the picture stands still.
+ * Paints in-flight messages, and the line that the user draws to cut links, on canvases. It runs
+ * its own animation loop, to avoid a React render per frame.
+ *
+ * The loop stops shortly after the last change, so that an idle page does no work. Every React
+ * render of the map, and every notification from `followFrames`, restarts it. A frame whose inputs
+ * equal those of the previous frame is not repainted.
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
@@ -28,10 +32,13 @@ interface PainterFrame {
   readonly isPaused?: boolean;
 }
 
-/** Given the painter's clock `now`, in ms, a source may move its picture on between two of the run's frames. */
+/**
+ * Returns the frame to paint. `now` is the painter's clock in ms, which lets the source interpolate
+ * between two frames of the run.
+ */
 export type FrameSource = (now?: number) => PainterFrame | null;
 
-/** Calls `listener` whenever the frame source may give another frame. Returns a function that stops it. */
+/** Subscribes `listener` to changes in the frame source. Returns a function that unsubscribes. */
 export type FollowFrames = (listener: () => void) => () => void;
 
 export interface PainterTargets {
@@ -63,15 +70,21 @@ interface PainterInput {
 }
 
 const MAX_DENSITY = 2;
-/** The canvas covers the whole map for this long after a label, so that it is not resized for each one. */
-const WHOLE_MS = 3000;
-const MOST_NAMES = { wide: 3, phone: 2 } as const;
+/**
+ * After painting a message's label, the canvas keeps covering the whole map for this long, so that
+ * it is not resized for every label.
+ */
+const FULL_CANVAS_MS = 3000;
+const MAX_MESSAGE_LABELS = { wide: 3, phone: 2 } as const;
 
 /** The part of the map that each canvas covers. */
 const covered = new WeakMap<HTMLCanvasElement, string>();
 
-/** Fits the canvas to `area` of the map, and clears it. Without a GPU, each of its pixels costs time in every frame. */
-const cleared = (
+/**
+ * Resizes the canvas to cover only `area` of the map, clears it, and returns its context. A small
+ * canvas matters because, without a GPU, every pixel costs time in every frame.
+ */
+const prepareCanvas = (
   canvas: HTMLCanvasElement | null,
   layout: MapLayout,
   area: Rect = { x: 0, y: 0, width: layout.width, height: layout.height },
@@ -141,7 +154,7 @@ const paletteReader = (
   };
 };
 
-function ofLatestLayout<T>(compute: (layout: MapLayout) => T): (layout: MapLayout) => T {
+function memoizeByLayout<T>(compute: (layout: MapLayout) => T): (layout: MapLayout) => T {
   let last: { readonly layout: MapLayout; readonly value: T } | null = null;
   return (layout) => {
     if (last?.layout !== layout) last = { layout, value: compute(layout) };
@@ -158,14 +171,14 @@ const createPainter = (
   const lostMessages: DroppedMessageMarks = new Map();
   const names: NamesShown = new Map();
   let epoch: number | undefined;
-  /** What the canvas was last painted from. A picture that stands still is not painted again. */
+  /** The inputs of the last paint. If they have not changed, the canvas is not repainted. */
   let inputs: readonly unknown[] = [];
   let labelledAt = -Infinity;
   let hadTrail = false;
   let painted = 0;
 
-  const routesNow = ofLatestLayout(routesOf);
-  const areaNow = ofLatestLayout(paintedArea);
+  const routesNow = memoizeByLayout(routesOf);
+  const areaNow = memoizeByLayout(paintedArea);
   const paintDots = (now: number): void => {
     const { frameSource, layout, reducedMotion, occupiedAreas, cables } = latest.current;
     const cuts = cables.filter(({ state }) => state === 'cut');
@@ -177,7 +190,7 @@ const createPainter = (
     epoch = frame?.epoch;
     const { dots = [], rings = [] } = frame ?? {};
     const dropMarks = crossesAt(lostMessages, dots, now, frame?.isPaused);
-    const labelledDots = namedAt(names, dots, now, MOST_NAMES[layout.kind]);
+    const labelledDots = namedAt(names, dots, now, MAX_MESSAGE_LABELS[layout.kind]);
     const nothing = dots.length + rings.length + dropMarks.length + labelledDots.length === 0;
     const canvas = targets.messagesRef.current;
     const palette = colours.current();
@@ -189,9 +202,10 @@ const createPainter = (
     const next = [content, layout, palette, reducedMotion];
     if (next.every((input, i) => input === inputs[i])) return;
     inputs = next;
-    // Only labels reach beyond the routes.
+    // Note when a label was last painted. Only labels extend beyond the routes, so only they need a
+    // full-size canvas.
     if (labelledDots.length > 0 || dots.some(({ label }) => label !== null)) labelledAt = now;
-    const ctx = cleared(canvas, layout, now - labelledAt > WHOLE_MS ? areaNow(layout) : undefined);
+    const ctx = prepareCanvas(canvas, layout, now - labelledAt > FULL_CANVAS_MS ? areaNow(layout) : undefined);
     if (!ctx || !palette) return;
     paintRings(ctx, layout, rings, palette);
     const messages = { dots, dropMarks, labelledDots, occupiedAreas, cuts };
@@ -202,7 +216,7 @@ const createPainter = (
     const held = stroke.current();
     if (!held && !hadTrail) return;
     hadTrail = held !== null;
-    const ctx = cleared(targets.trailRef.current, layout);
+    const ctx = prepareCanvas(targets.trailRef.current, layout);
     const palette = colours.current();
     if (ctx && held && palette) paintTrail(ctx, held.points, layout.unitPx, palette);
     moveBubble(latest.current, targets.bubbleRef.current);
@@ -242,7 +256,8 @@ export const usePainter = (
     const mine = createPainter(targets, probe, latest);
     let handle: number | null = null;
     let restsAt: number | null = null;
-    // The painter's clock stands still while it rests, or the crosses of a paused run would have expired on waking.
+    // Exclude the time for which the loop was stopped from the painter's clock. Otherwise the
+    // crosses that mark lost messages in a paused run would have expired when the loop restarts.
     let restedMs = 0;
     let restingSince: number | null = null;
     const tick = (now: number): void => {

@@ -34,29 +34,29 @@ export interface PinDragHandlers {
 }
 
 export function usePinDrag(options: PinDragOptions): PinDragHandlers {
-  const [draggedPin, setCarried] = useState<DraggedPin | null>(null);
-  const [carrying, setCarrying] = useState<PinDrag | null>(null);
+  const [draggedPin, setDraggedPin] = useState<DraggedPin | null>(null);
+  const [drag, setDrag] = useState<PinDrag | null>(null);
   const latest = useRef(options);
   useEffect(() => {
     latest.current = options;
   });
-  const can = options.onMoveClient !== undefined;
+  const isEnabled = options.onMoveClient !== undefined;
   useEffect(() => {
-    if (!can) return;
+    if (!isEnabled) return;
     // Lazy-load the code for dragging client pins. Until it loads, pressing a pin acts like pressing the map.
     void import('./pin-drag.ts').then(
-      (part) => setCarrying((now) => now ?? new part.PinDrag(() => latest.current, setCarried)),
+      (part) => setDrag((now) => now ?? new part.PinDrag(() => latest.current, setDraggedPin)),
       () => null,
     );
-  }, [can]);
-  useEffect(() => () => carrying?.cancel(), [carrying]);
+  }, [isEnabled]);
+  useEffect(() => () => drag?.cancel(), [drag]);
   return {
     draggedPin,
-    ready: can && carrying !== null,
-    cancel: () => carrying?.cancel(),
-    onPointerDown: (event) => carrying?.onPointerDown(event) ?? false,
-    onPointerMove: (event) => carrying?.onPointerMove(event) ?? false,
-    onPointerUp: (event) => carrying?.onPointerUp(event) ?? false,
-    onPointerCancel: (event) => carrying?.onPointerCancel(event) ?? false,
+    ready: isEnabled && drag !== null,
+    cancel: () => drag?.cancel(),
+    onPointerDown: (event) => drag?.onPointerDown(event) ?? false,
+    onPointerMove: (event) => drag?.onPointerMove(event) ?? false,
+    onPointerUp: (event) => drag?.onPointerUp(event) ?? false,
+    onPointerCancel: (event) => drag?.onPointerCancel(event) ?? false,
   };
 }

@@ -1,3 +1,8 @@
+/**
+ * Handles the gesture that cuts cables: the user presses on the map and drags a line (a stroke)
+ * across them. A press that does not move far enough is a tap on a replica's label or on a cable.
+ */
+
 import { useEffect, useRef, useState } from 'react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import type { Point } from '../render/geometry.ts';
@@ -9,9 +14,9 @@ import type { CableCutMark, PointerKind } from '../render/stroke.ts';
 import { strokeCuts, sparingRacks } from '../render/stroke.ts';
 
 /** Pixels that the pointer must move before a press starts drawing a cut. */
-const SLACK = { mouse: 4, finger: 9 } as const;
+const MIN_DRAG_PX = { mouse: 4, finger: 9 } as const;
 /** How far from a cable, in pixels, a pointer still hits it. */
-const REACH = { mouse: 12, finger: 22 } as const;
+const HIT_DISTANCE_PX = { mouse: 12, finger: 22 } as const;
 const SAMPLE_EVERY = 2;
 
 interface StrokeOptions {
@@ -33,6 +38,7 @@ interface PointerPress {
   readonly points: Point[];
 }
 
+/** The state and event handlers of the gesture that cuts cables. */
 export interface Stroke {
   readonly isDrawingCut: boolean;
   readonly marks: readonly CableCutMark[];
@@ -80,7 +86,7 @@ const cableUnder = (
   const near = cables
     .map((cable) => ({ fibre: cable.fibre, far: nearestPlace(cable, at).distance }))
     .sort((a, b) => a.far - b.far)[0];
-  return near && near.far <= REACH[pointer] ? near.fibre : null;
+  return near && near.far <= HIT_DISTANCE_PX[pointer] ? near.fibre : null;
 };
 
 const signUnder = (target: EventTarget): string | null =>
@@ -88,7 +94,10 @@ const signUnder = (target: EventTarget): string | null =>
     ? (target.closest('[data-host]')?.getAttribute('data-host') ?? null)
     : null;
 
-/** Handles a tap on a replica's label or, failing that, on a cable. A tap that a message has taken is neither. */
+/**
+ * Handles a tap on a replica's label or, failing that, on a cable. Ignores a tap that an in-flight
+ * message has already handled.
+ */
 const tap = (
   { layout, onTap, onTapSign }: StrokeOptions,
   event: ReactPointerEvent<HTMLElement>,
@@ -152,7 +161,7 @@ export const useStroke = (options: StrokeOptions): Stroke => {
     const at = positionIn(event);
     const { points } = held;
     if (points.length === 0) {
-      if (distance(held.from, at) < SLACK[held.pointer]) return;
+      if (distance(held.from, at) < MIN_DRAG_PX[held.pointer]) return;
       points.push(held.from);
       event.currentTarget.setPointerCapture(event.pointerId);
       setDrawing(true);
@@ -180,7 +189,8 @@ export const useStroke = (options: StrokeOptions): Stroke => {
     else options.onCancel();
   };
 
-  // This is also how a swipe from the screen's edge ends, if the OS takes it for its own gesture.
+  // This event also fires when the OS takes over a swipe from the screen's edge for its own
+  // gesture.
   const onPointerCancel = (event: ReactPointerEvent<HTMLElement>): void => {
     if (press.current?.id === event.pointerId) cancel();
   };

@@ -8,12 +8,13 @@ import type { MapViewTransform } from '../render/view.ts';
 import { positionIn } from './use-stroke.ts';
 
 /** Pixels per line of wheel movement, chosen so that a three-line notch is about 100 px. */
-const LINE = 32;
-/** Zoom change (log2) per pixel of wheel movement. `PINCH` is for trackpad pinches, which arrive as Ctrl+wheel. */
-const WHEEL = 1 / 500;
-const PINCH = 1 / 60;
+const WHEEL_LINE_PX = 32;
+/** The zoom change (log2) per pixel of wheel movement. */
+const WHEEL_ZOOM_RATE = 1 / 500;
+/** The same for trackpad pinches, which browsers report as Ctrl+wheel. */
+const PINCH_ZOOM_RATE = 1 / 60;
 /** Maximum zoom change (log2) per wheel event. */
-const MOST_AT_ONCE = 0.6;
+const MAX_ZOOM_STEP = 0.6;
 
 type Change = (view: MapViewTransform) => MapViewTransform;
 
@@ -23,7 +24,10 @@ interface PanZoomOptions {
   readonly onView: ((view: MapViewTransform) => void) | undefined;
   readonly size: ViewportSize;
   readonly isDrawingCut: boolean;
-  /** True inside another page. The wheel then scrolls that page, and zooms only with Ctrl. */
+  /**
+   * True if the map is embedded in a scrolling page. The wheel then scrolls that page, and zooms
+   * the map only with Ctrl.
+   */
   readonly isInPage: boolean;
 }
 
@@ -65,7 +69,7 @@ const useOncePerFrame = (
 
 const pixels = (delta: number, mode: number, page: number): number =>
   mode === WheelEvent.DOM_DELTA_LINE
-    ? delta * LINE
+    ? delta * WHEEL_LINE_PX
     : mode === WheelEvent.DOM_DELTA_PAGE
       ? delta * page
       : delta;
@@ -75,12 +79,15 @@ const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSi
   const dx = pixels(event.deltaX, event.deltaMode, width);
   const dy = pixels(event.deltaY, event.deltaMode, height);
   if (!event.ctrlKey && Math.abs(dx) > Math.abs(dy)) return (view) => panned(view, -dx / width, 0);
-  const power = -dy * (event.ctrlKey ? PINCH : WHEEL);
-  const factor = 2 ** Math.min(MOST_AT_ONCE, Math.max(-MOST_AT_ONCE, power));
+  const power = -dy * (event.ctrlKey ? PINCH_ZOOM_RATE : WHEEL_ZOOM_RATE);
+  const factor = 2 ** Math.min(MAX_ZOOM_STEP, Math.max(-MAX_ZOOM_STEP, power));
   return (view) => zoomedView(view, at, factor);
 };
 
-/** True if part of the screen is out of view, as at a high zoom. The map may then be all that the wheel can be over. */
+/**
+ * Returns whether the page around the map can scroll, for example at a high browser zoom. The map
+ * may then fill the window, so it must let the wheel scroll the page.
+ */
 function isInScrollingPage(map: Element): boolean {
   const parts = [map.closest('main'), document.scrollingElement];
   return parts.some((part) => part && part.scrollHeight > part.clientHeight + 1);
@@ -125,8 +132,8 @@ interface PointerState {
   drag: { readonly id: number; at: Point } | null;
 }
 
-/** The pan and zoom implied by the first two fingers' positions before and after a move. */
-const pinched = (before: readonly Point[], after: readonly Point[], size: ViewportSize): Change => {
+/** Returns the pan and zoom implied by the first two fingers' positions before and after a move. */
+const pinchChange = (before: readonly Point[], after: readonly Point[], size: ViewportSize): Change => {
   const [a, b] = before;
   const [c, d] = after;
   if (!a || !b || !c || !d) return (view) => view;
@@ -149,7 +156,7 @@ export const useViewMoves = (
   const change = useOncePerFrame(view, options.onView);
   useWheel(stage, options, change);
 
-  const share = (event: ReactPointerEvent<HTMLElement>): Point => {
+  const relativePosition = (event: ReactPointerEvent<HTMLElement>): Point => {
     const { x, y } = positionIn(event);
     return { x: x / size.width, y: y / size.height };
   };
@@ -158,7 +165,7 @@ export const useViewMoves = (
     if (event.pointerType === 'touch') {
       // A primary touch starts a new gesture: drop touches whose pointerup was missed.
       if (event.isPrimary) held.fingers.clear();
-      held.fingers.set(event.pointerId, share(event));
+      held.fingers.set(event.pointerId, relativePosition(event));
       held.isMultiTouch = held.fingers.size > 1;
       if (held.isMultiTouch) event.currentTarget.setPointerCapture(event.pointerId);
       return held.isMultiTouch;
@@ -167,12 +174,12 @@ export const useViewMoves = (
     if (!drags || options.isDrawingCut) return false;
     event.preventDefault();
     event.currentTarget.setPointerCapture(event.pointerId);
-    held.drag = { id: event.pointerId, at: share(event) };
+    held.drag = { id: event.pointerId, at: relativePosition(event) };
     return true;
   };
   const onPointerMove: ConsumingHandler = (event) => {
     const held = pointers.current;
-    const at = share(event);
+    const at = relativePosition(event);
     if (held.drag?.id === event.pointerId) {
       const { x, y } = held.drag.at;
       held.drag.at = at;
@@ -182,7 +189,7 @@ export const useViewMoves = (
     if (!held.fingers.has(event.pointerId)) return false;
     const before = [...held.fingers.values()];
     held.fingers.set(event.pointerId, at);
-    if (held.isMultiTouch) change(pinched(before, [...held.fingers.values()], size));
+    if (held.isMultiTouch) change(pinchChange(before, [...held.fingers.values()], size));
     return held.isMultiTouch;
   };
   const onPointerUp: ConsumingHandler = (event) => {

@@ -2,7 +2,10 @@ import type { RefObject } from 'react';
 import type { ViewportSize } from '../render/layout.ts';
 import { useMeasured } from '../../kit/use-measured.ts';
 
-/** The browser's default font size relative to 16 px, regardless of the page's own font size. */
+/**
+ * Returns the browser's default font size relative to 16 px, regardless of the page's own font
+ * size.
+ */
 export const fontScaleOf = (element: HTMLElement): number => {
   const probe = element.querySelector('.map-probe');
   return probe ? Number.parseFloat(getComputedStyle(probe).fontSize) / 16 || 1 : 1;

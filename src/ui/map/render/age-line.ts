@@ -1,4 +1,6 @@
-/** Height in pixels of the text line that shows a replica value's age on the map. */
+/**
+ * Returns the height in pixels of the line on a replica's label that shows how old its value is.
+ */
 export const ageLine = (unit: number, presenting: boolean): number =>
   1.3 * Math.max(12, (presenting ? 1.1 : 0.76) * unit);
 

@@ -1,4 +1,7 @@
-/** Asks for a place for each replica's board. */
+/**
+ * Positions the boards: the labels that show each replica's name and value. This module describes
+ * each board's candidate positions and costs, and `place` picks the best.
+ */
 import {
   contains,
   distance,
@@ -15,19 +18,23 @@ import { COST, place } from './place.ts';
 import type { BoxRequest, PlacedBox } from './place.ts';
 import { buttonCentre, stemOf } from './sign-box.ts';
 
+/** The map's layout before the replicas' labels and the land have been added. */
 export type Network = Omit<MapLayout, 'signs' | 'lands' | 'lakes' | 'sameSiteLinks' | 'zoom'>;
 
-/** A shorter link lies within one city, in drawing units. */
+/** The length in drawing units above which a cable counts as running between cities. */
 const LONG_CABLE = 2.5;
 
-/** `rect` is where the atlas puts the board. */
+/**
+ * Returns a position for each board. Each `rect` is the board's preferred position, from the map's
+ * atlas.
+ */
 export function placeBoards(
   network: Network,
   boards: readonly { readonly host: string; readonly rect: Rect }[],
 ): PlacedBox[] {
   const { unitPx, nodes, cables, minLabelGap } = network;
   const viewport = { x: 0, y: 0, width: network.width, height: network.height };
-  // A scripted cut has its scissors in the middle of the link.
+  // Keep the middle of each long cable clear, because a scripted cut draws its scissors icon there.
   const scissors = cables
     .filter(({ points }) => distance(points[0]!, points.at(-1)!) > LONG_CABLE * unitPx)
     .map(({ points }) => points[points.length >> 1]!);
@@ -62,11 +69,12 @@ export function placeBoards(
         const centre = buttonCentre(rect, node, network);
         const stem = stemOf(node, rect, unitPx);
         const isObstructed = [...otherNodes, ...others].some((other) => overlaps(centre, other));
-        // A board whose line passes through another board's node would be read as that node's.
+        // Penalize a position whose connector line passes through another board's node, because the
+        // board would seem to belong to that node.
         const misleads = rivals.some((at) => nearestOnSegment(at, ...stem).distance < 0.4 * unitPx);
         const touches = others.some((other) => overlaps(grown(rect, minLabelGap / 2), other));
         const hidesCut = scissors.some((at) => distanceToRect(at, rect) < 0.4 * unitPx);
-        // The casing and its shadow reach beyond the board.
+        // Add a margin, because the board's border and shadow extend beyond its rectangle.
         const isClipped = !contains(viewport, grown(rect, 0.2 * unitPx));
         return isObstructed || misleads || touches || hidesCut || isClipped ? COST.blemish : 0;
       },
@@ -75,7 +83,7 @@ export function placeBoards(
   const ground = {
     ...network,
     obstacles: [...nodeBoxes(network), ...network.overlays],
-    // A pin can still make way.
+    // Clients' pins are not hard obstacles, because they can still be moved afterwards.
     avoid: network.clients.map(({ pin }) => pinBox(network, pin)),
     lines: cables.map(({ points }) => points),
   };

@@ -15,8 +15,8 @@ export interface CableCurve {
 const SEGMENTS = 40;
 
 /**
- * A quadratic curve between two nodes. `bow` is the control point's sideways offset, as a fraction of the distance
- * between them.
+ * Builds a cable as a quadratic curve between two nodes. `bow` is the control point's sideways
+ * offset, as a fraction of the distance between the nodes.
  */
 export const bowedCable = (
   fibre: string,
@@ -69,13 +69,20 @@ export const pointOnCable = (
   return { x: at.x, y: at.y, angle: Math.atan2(b.y - a.y, b.x - a.x) };
 };
 
+/**
+ * Converts a segment's index, and a fraction of that segment, to a position in thousandths of the
+ * cable's length.
+ */
 export const perMilleAt = (curve: CableCurve, index: number, fraction: number): number => {
   const start = curve.cumulativeLengths[index] ?? 0;
   const end = curve.cumulativeLengths[index + 1] ?? start;
   return curve.length === 0 ? 0 : ((start + (end - start) * fraction) / curve.length) * 1000;
 };
 
-/** The cable's nearest point to `p`: its position (`positionPerMille`) in thousandths of the cable, and its distance to `p`. */
+/**
+ * Finds the point on the cable that is nearest to `p`. Returns its position, in thousandths of the
+ * cable's length, and its distance from `p`.
+ */
 export const nearestPlace = (
   curve: CableCurve,
   p: Point,
@@ -93,6 +100,7 @@ export const nearestPlace = (
   return best;
 };
 
+/** Returns the points of the part of a cable between two positions. */
 export const portion = (curve: CableCurve, from: number, to: number): Point[] => {
   const first = (from / 1000) * curve.length;
   const last = (to / 1000) * curve.length;
@@ -106,6 +114,9 @@ export const portion = (curve: CableCurve, from: number, to: number): Point[] =>
   }));
 };
 
-/** The drawing unit for a cut's marks on this link. It is smaller on a short link, which they would otherwise hide. */
+/**
+ * Returns the size unit for the marks that show a cut on this cable. The unit is smaller on a short
+ * cable, so that the marks do not hide the cable.
+ */
 export const cutUnit = ({ length }: CableCurve, unit: number): number =>
   Math.max(0.55 * unit, Math.min(unit, length / 8));

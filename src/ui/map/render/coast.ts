@@ -2,7 +2,7 @@
 import { distance, signedArea } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
-/** Chaikin's corner cutting on a closed ring; each round doubles its points. */
+/** Smooths a closed ring with Chaikin's corner cutting. Each round doubles the number of points. */
 export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
   let points = [...ring];
   for (let round = 0; round < rounds; round += 1) {
@@ -17,7 +17,10 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
   return points;
 };
 
-/** Makes a polygon ring clockwise, as paths and clipping need. Two rings in the source data are not. */
+/**
+ * Returns the ring in clockwise order, which paths and clipping need. Two rings in the source data
+ * run anticlockwise.
+ */
 export const clockwise = (ring: readonly Point[]): Point[] =>
   signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
 
@@ -43,6 +46,7 @@ export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
   return sides.reduce<Point[]>((points, side) => clipBy(points, side), [...ring]);
 };
 
+/** Drops each point that is closer than `gap` pixels to the last point that was kept. */
 export const thinned = (ring: readonly Point[], gap: number): Point[] => {
   const result: Point[] = [];
   for (const p of ring) {

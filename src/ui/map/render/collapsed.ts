@@ -1,13 +1,16 @@
 import type { MapLayout } from './layout.ts';
 import type { MapModel } from './map-model.ts';
 
-/** The nodes and clients that the map leaves out until the user looks closer. */
+/** The nodes and clients that the map hides until the user zooms in or interacts with it. */
 export interface CollapsibleItems {
   readonly nodes: readonly string[];
   readonly clients: readonly string[];
 }
 
-/** Finds the racks of cities where nothing is wrong, and the places where only `idle` clients live. */
+/**
+ * Returns the items that can be hidden now: the racks of cities that have no fault, the `idle`
+ * nodes that have no fault, and the `idle` clients.
+ */
 export function detailsOf(
   layout: MapLayout,
   model: MapModel,
@@ -34,7 +37,10 @@ export function detailsOf(
   return { nodes: [...racks, ...idle.nodes.filter(isQuiet)], clients: idle.clients };
 }
 
-/** Merges each of the `nodes` into the node at the other end of its link. Nothing else moves. */
+/**
+ * Returns the layout with each of the `nodes` merged into the node at the other end of its link,
+ * and without the `clients`. Nothing else moves.
+ */
 export function collapsedLayout(
   layout: MapLayout,
   { nodes, clients }: CollapsibleItems,

@@ -3,8 +3,8 @@ import type { Point, Rect, Size } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
 /**
- * What became of a customer's last request. `wrong` stands for every anomaly, `answered` for an answer that no checker
- * applies to, `unknown` for a timeout, and `overdrawn` for a negative balance.
+ * The possible outcomes of a customer's last request. `wrong` covers every anomaly, `answered` is a
+ * reply that no checker applies to, `unknown` is a timeout, and `overdrawn` is a negative balance.
  */
 export const CLIENT_OUTCOMES = [
   'right',
@@ -22,22 +22,28 @@ export type ClientOutcome = (typeof CLIENT_OUTCOMES)[number];
 export interface CrowdShape {
   readonly hasFigures: boolean;
   readonly columns: number;
-  /** This is the size of the rectangle that holds all the customers of one place, in the map's SVG units. */
+  /** The size of the rectangle that holds all the customers of one place, in drawing units. */
   readonly size: Size;
 }
 
 /** A place with more customers than this gets small dots. */
 const MAX_FIGURES = 6;
-/** The least width and height of anything that can be pressed (WCAG 2.5.8). */
+/** The minimum width and height of anything that can be pressed (WCAG 2.5.8). */
 export const MIN_TARGET_PX = 24;
-/** The room for one figure, in drawing units. On a small map it is enlarged until it is as wide as `MIN_TARGET_PX`. */
+/**
+ * The space for one figure, in drawing units. On a small map it is enlarged until it is as wide as
+ * `MIN_TARGET_PX`.
+ */
 const FIGURE_CELL = { width: 1.55, height: 2.05 };
-/** A column of this many dots is as high as a sign on a phone. */
+/** The number of dots per column on a phone. Such a column is as high as a replica's label. */
 const DOTS_BESIDE_SIGN = 3;
 /** A block of dots is about this many times as wide as it is high. */
 const BLOCK_ASPECT = 2.5;
 
-/** `mostAtOnePlace` decides the scale, so that all customers on a map have the same size. */
+/**
+ * Chooses the shape of the block for `count` customers. The scale depends on `mostAtOnePlace`, the
+ * largest count on the map, so that all customers have the same size.
+ */
 export function crowdShape(
   { kind, unitPx }: Pick<MapLayout, 'kind' | 'unitPx'>,
   count: number,
@@ -52,7 +58,8 @@ export function crowdShape(
   const widestBlock = kind === 'wide' ? 5.5 : 3.2;
   const mostColumns = Math.ceil(Math.sqrt(BLOCK_ASPECT * mostAtOnePlace));
   const pitch = isFew ? 0.95 : Math.min(0.7, widestBlock / mostColumns);
-  // A small map has room for a column of dots beside a sign, but seldom for a row.
+  // Stack a few dots in columns, because a small map has room for a column beside a replica's
+  // label, but seldom for a row.
   const columns = isFew ? Math.ceil(count / DOTS_BESIDE_SIGN) : Math.min(count, mostColumns);
   const size = { width: columns * pitch, height: Math.ceil(count / columns) * pitch };
   return { hasFigures: false, columns, size };
@@ -70,7 +77,7 @@ export function crowdCells(block: Rect, columns: number, count: number): Rect[] 
   }));
 }
 
-/** The SVG path of a customer's dot, whose shape shows the outcome. */
+/** Returns the SVG path of a customer's dot, whose shape shows the outcome. */
 export function clientMark(outcome: ClientOutcome, at: Point, radius: number): string {
   const short = (n: number): number => Math.round(10 * n) / 10;
   const start = `M${short(at.x)} ${short(at.y)}`;

@@ -2,24 +2,24 @@
 import type { DroppedMessageCross } from './paint.ts';
 import type { DotModel } from './map-model.ts';
 
-const APPEAR = 100;
-const HOLD = 1500;
-const FADE = 300;
-/** How long a cross, the longest-lived mark on the canvas, goes on changing by itself. */
-export const CROSS_MS = HOLD + FADE;
+const FADE_IN_MS = 100;
+const HOLD_MS = 1500;
+const FADE_OUT_MS = 300;
+/** The total duration of a cross's animation. No other mark on the canvas animates for longer. */
+export const CROSS_MS = HOLD_MS + FADE_OUT_MS;
 
 /** Dropped messages by id, with the wall time (ms) at which each was first seen. */
 export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly since: number }>;
 
 const opacityAt = (age: number): number =>
-  age < APPEAR ? age / APPEAR : age < HOLD ? 1 : Math.max(0, 1 - (age - HOLD) / FADE);
+  age < FADE_IN_MS ? age / FADE_IN_MS : age < HOLD_MS ? 1 : Math.max(0, 1 - (age - HOLD_MS) / FADE_OUT_MS);
 
 /** Returns the crosses that mark lost messages at wall time `now` (ms), at most one per cable and direction. Updates `dropped`. */
 export const crossesAt = (
   dropped: DroppedMessageMarks,
   dots: readonly DotModel[],
   now: number,
-  /** While the run is paused, sampled messages stand still and their crosses stay. */
+  /** True while the run is paused. The crosses of sampled messages then do not fade. */
   isPaused = false,
 ): DroppedMessageCross[] => {
   const listed = new Set<number>();
@@ -29,8 +29,8 @@ export const crossesAt = (
     if (!dropped.has(dot.id)) dropped.set(dot.id, { dot, since: now });
   }
   for (const [id, { dot, since }] of isPaused ? dropped : [])
-    if (dot.prominence === 'sampled' && now - since < HOLD)
-      dropped.set(id, { dot, since: now - APPEAR });
+    if (dot.prominence === 'sampled' && now - since < HOLD_MS)
+      dropped.set(id, { dot, since: now - FADE_IN_MS });
   const byCable = new Map<string, DroppedMessageCross>();
   for (const [id, { dot, since }] of dropped) {
     const opacity = opacityAt(now - since);

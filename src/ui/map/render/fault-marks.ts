@@ -4,7 +4,10 @@ import { distance, pathOf } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
-/** Radius of the storm, a marker that users drag over links to make them lossy. In drawing units. */
+/**
+ * The radius of the storm, in drawing units. The storm is a marker that users drag over links to
+ * make them lose messages.
+ */
 const STORM_UNITS = 5;
 const STORM_SHARE = 0.16;
 
@@ -42,8 +45,8 @@ const moved = (at: Point, along: number, aside: number, angle: number): Point =>
 });
 
 /**
- * The SVG path of a chevron on a cable. `where` is its position (0 to 1000), and `towards` is the end that it points
- * to.
+ * Returns the SVG path of a chevron on a cable. `where` is its position (0 to 1000), and `towards`
+ * is the end that it points to.
  */
 export const chevron = (
   route: CableCurve,
@@ -57,7 +60,10 @@ export const chevron = (
   return pathOf([wing(-0.42), moved({ x, y }, 0.25 * unit, 0, turned), wing(0.42)]);
 };
 
-/** SVG path of the symbol at a faulty link's receiver: a cross if messages are blocked, two bars if held. */
+/**
+ * Returns the SVG path of the symbol at a faulty link's receiver: a cross if messages are blocked,
+ * and two bars if they are held back.
+ */
 export const stopMark = (
   route: CableCurve,
   where: number,

@@ -1,3 +1,11 @@
+/**
+ * Finds the scale and offset at which the network fits into the viewport.
+ *
+ * Nodes, labels and pins keep their pixel size at any scale, so the scale cannot be computed from a
+ * bounding box. Instead, bisection finds the largest scale at which everything fits. Then a fixed
+ * list of smaller scales and alignments is tried, until no overlaid control covers a marker.
+ */
+
 import { overlaps } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
@@ -13,23 +21,23 @@ export interface Marker {
   readonly mayBeCovered?: boolean;
 }
 
-/** A map transform: point `p` of the projected plane is drawn at `scale * p + shift`. */
+/** A map transform: point `p` of the projected plane is drawn at `scale * p + offset`. */
 export interface MapFit {
   readonly scale: number;
   readonly offset: Point;
 }
 
 /** To make room for value labels, the drawn network may shrink to this fraction of its size, but no further. */
-const LEAST_FOR_SIGNS = 0.55;
+const MIN_SCALE_FOR_SIGNS = 0.55;
 /** Factors by which to shrink the drawn network, tried in order until no overlaid control covers a marker. */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
 /** Alignments to try when positioning the network in the viewport, per axis: 0 start, 0.5 centre, 1 end. */
-const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
-const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
+const ALIGNMENTS = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
+const POSITIONS = ALIGNMENTS.flatMap((x) => ALIGNMENTS.map((y) => ({ x, y }))).toSorted(
   (a, b) => Math.hypot(a.x - 0.5, a.y - 0.5) - Math.hypot(b.x - 0.5, b.y - 0.5),
 );
 /** The largest map scale allowed, in pixels per radian. At this scale a single street would fill the viewport. */
-const LARGEST = 2 ** 24;
+const MAX_SCALE = 2 ** 24;
 
 const placed = ({ anchor, rect }: Marker, { scale, offset }: MapFit): Rect => ({
   ...rect,
@@ -53,10 +61,13 @@ function boundsOf(markers: readonly Marker[], scale: number): Rect {
   return { x: left, y: top, width: right - left, height: bottom - top };
 }
 
-/** Finds by bisection the largest scale at which the markers fit in `area`. Returns 1 if none does. */
+/**
+ * Finds by bisection the largest scale at which the markers fit in `area`. Returns 1 if they fit at
+ * no scale.
+ */
 function largestScale(markers: readonly Marker[], area: Rect): number {
   let fits = 1;
-  let fails = LARGEST;
+  let fails = MAX_SCALE;
   while (fails > 1.002 * fits) {
     const scale = Math.sqrt(fits * fails);
     const { width, height } = boundsOf(markers, scale);
@@ -67,8 +78,8 @@ function largestScale(markers: readonly Marker[], area: Rect): number {
 }
 
 /**
- * Finds the largest scale, and a shift, at which the map's markers fit in `area` with none hidden under an overlay. If
- * there is no such fit, returns the one that hides the fewest.
+ * Finds the largest scale, and an offset, at which the markers fit in `area` and no overlay covers
+ * any of them. If that is impossible, returns the fit that covers the fewest markers.
  */
 export function fitMarkers(
   markers: readonly Marker[],
@@ -78,7 +89,7 @@ export function fitMarkers(
   const fixed = markers.filter(({ movable }) => !movable);
   const withSigns = largestScale(markers, area);
   const bare = largestScale(fixed, area);
-  const largest = Math.max(withSigns, LEAST_FOR_SIGNS * bare);
+  const largest = Math.max(withSigns, MIN_SCALE_FOR_SIGNS * bare);
   const solid = markers.filter(({ mayBeCovered }) => !mayBeCovered);
   let best = { fit: { scale: largest, offset: { x: 0, y: 0 } }, cost: Infinity };
   for (const share of SHRINK) {

@@ -8,8 +8,9 @@ export interface Piece {
   readonly isWord: boolean;
 }
 
-/** `WORD` is the font size of words and `CELL` is the width of a digit, both as fractions of the digits' font size. */
-const WORD = 0.6;
+/** The font size of words, as a fraction of the digits' font size. */
+const WORD_SIZE_EM = 0.6;
+/** The width of one digit's cell, as a fraction of the digits' font size. */
 export const CELL = 0.56;
 
 const NARROW = /[,.:]/;
@@ -19,7 +20,7 @@ export function piecesOf(value: string): readonly Piece[] {
   return (value.match(/\s*[\p{L}\p{M}]+\s*|./gu) ?? []).map((text) => {
     const isWord = /\p{L}/u.test(text);
     const cellCount = isWord
-      ? Math.ceil(textWidth(text, WORD) / CELL)
+      ? Math.ceil(textWidth(text, WORD_SIZE_EM) / CELL)
       : NARROW.test(text)
         ? 0.5
         : 1;

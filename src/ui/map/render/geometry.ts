@@ -12,7 +12,10 @@ export interface Size {
 
 export interface Rect extends Point, Size {}
 
-/** Several times as fast as `Math.hypot`, which the search for free places would call very often. */
+/**
+ * A faster replacement for `Math.hypot`. Label placement calls it very often, and it is several
+ * times as fast.
+ */
 const hypot = (x: number, y: number): number => Math.sqrt(x * x + y * y);
 
 export const distance = (a: Point, b: Point): number => hypot(a.x - b.x, a.y - b.y);
@@ -22,7 +25,9 @@ export const lerpPoint = (a: Point, b: Point, t: number): Point => ({
   y: a.y + (b.y - a.y) * t,
 });
 
-/** Points on a line, close enough together that no label fits between two. */
+/**
+ * Returns sample points along a polyline, so close together that no label fits between two of them.
+ */
 export const pointsAlong = (line: readonly Point[]): Point[] =>
   line.slice(1).flatMap((to, i) => {
     const count = Math.ceil(distance(line[i]!, to) / 10);
@@ -64,7 +69,7 @@ export const holds = (r: Rect, p: Point): boolean =>
 export const distanceToRect = (p: Point, r: Rect): number =>
   hypot(Math.max(r.x - p.x, 0, p.x - r.x - r.width), Math.max(r.y - p.y, 0, p.y - r.y - r.height));
 
-/** The shortest distance between two rectangles; 0 if they touch. */
+/** Returns the shortest distance between two rectangles, or 0 if they touch or overlap. */
 export const gapBetween = (a: Rect, b: Rect): number =>
   hypot(
     Math.max(a.x - b.x - b.width, 0, b.x - a.x - a.width),
@@ -74,7 +79,10 @@ export const gapBetween = (a: Rect, b: Rect): number =>
 const turn = (a: Point, b: Point, c: Point): number =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
-/** Where segment pq crosses ab, as a fraction of ab, or null. Segments are half-open, so shared ends count once. */
+/**
+ * Returns where segment pq crosses segment ab, as a fraction of ab, or null if they do not cross.
+ * Segments are half-open, so a crossing at a shared end point counts once.
+ */
 export const segmentCrossing = (p: Point, q: Point, a: Point, b: Point): number | null => {
   const fromA = turn(p, q, a);
   const fromB = turn(p, q, b);
@@ -109,7 +117,10 @@ export const insidePolygon = (p: Point, ring: readonly Point[]): boolean => {
   return inside;
 };
 
-/** Twice the signed area: positive when the ring runs clockwise on screen (y down). */
+/**
+ * Returns twice the signed area of a ring. It is positive if the ring runs clockwise on screen (y
+ * down).
+ */
 export const signedArea = (ring: readonly Point[]): number => {
   let sum = 0;
   for (let i = 0, j = ring.length - 1; i < ring.length; j = i, i += 1) {

@@ -8,7 +8,10 @@ interface Edge {
   readonly b: string;
 }
 
-/** Returns the connected components. Hosts keep their order, and components are ordered by first host. */
+/**
+ * Returns the connected components of the network without the `cut` cables. Hosts keep their order,
+ * and components are ordered by their first host.
+ */
 export const connectedComponents = (
   hosts: readonly string[],
   cables: readonly Edge[],
@@ -57,7 +60,7 @@ export const withJunctions = <G extends { readonly hosts: readonly string[] }>(
   if (nodes.every((node) => known.has(node))) return groups;
   const parts = connectedComponents(nodes, cables, cut);
   return groups.map((group) => {
-    const part = parts.find((each) => group.hosts.some((host) => each.includes(host)));
+    const part = parts.find((candidate) => group.hosts.some((host) => candidate.includes(host)));
     return {
       ...group,
       hosts: [...group.hosts, ...(part ?? []).filter((node) => !known.has(node))],

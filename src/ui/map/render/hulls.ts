@@ -7,7 +7,10 @@ import type { ChipModel, SideColour } from './map-model.ts';
 
 export type HullSide = Pick<ChipModel, 'hosts' | 'sideColour'>;
 
-/** Covers `polygon`, and everything within `radius` of `polygon` and of `lines`. */
+/**
+ * The coloured area behind one side of a partition. It covers `polygon`, and everything within
+ * `radius` of `polygon` or `lines`.
+ */
 export interface Hull {
   readonly sideColour: SideColour;
   readonly polygon: readonly Point[];
@@ -47,7 +50,8 @@ export function hullsOf(
     const covers = (node: Point): boolean =>
       insidePolygon(node, polygon) ||
       polygon.some((p, i) => nearestOnSegment(node, polygon.at(i - 1)!, p).distance < radius);
-    // A convex hull may take in another side's node. The shape then only follows the side's links.
+    // If the convex hull would cover a node of another side, use only the area along this side's
+    // own links.
     return polygon.length === 0 || foreign.some(covers)
       ? { sideColour, radius, polygon: [], lines }
       : { sideColour, radius, polygon, lines: [] };

@@ -1,4 +1,14 @@
-/** Asks for a place for everything that comes and goes on the map, all at once. */
+/**
+ * Places all the labels that appear and disappear on the map: place names, the labels of a
+ * partition's sides, leaders' titles, vote counters and tags (small text labels that layers add).
+ *
+ * Each label becomes a request with candidate positions and costs, and `place` solves the requests
+ * together so that labels do not overlap. The boards (the labels with each replica's name and
+ * value) were placed earlier, and are obstacles here.
+ *
+ * Labels should not jump around while a run plays. So the input is reduced to what affects sizes
+ * and positions (`shapesOf`), and the labels that change least often are placed first.
+ */
 import { pointOnCable } from './cable-curve.ts';
 import { centreOf, gapBetween, holds, squareAround } from './geometry.ts';
 import type { Point, Rect, Size } from './geometry.ts';
@@ -12,15 +22,19 @@ import type * as Plates from './plates.ts';
 import { badgeOf, buttonCentre, casingOf } from './sign-box.ts';
 import { textWidth } from './text-width.ts';
 
-/** A request with the point that its label follows while the map is being zoomed. It defaults to `near`. */
+/**
+ * A placement request. `anchor` is the point that the label follows while the map is being zoomed,
+ * and defaults to `near`.
+ */
 export type LabelRequest = BoxRequest & { readonly anchor?: Point };
 
+/** The positions of the placed labels, by label id. */
 export type Labels = ReadonlyMap<string, PlacedBox & { readonly anchor: Point }>;
 
-/** A label does not move when only its digits change. */
+/** Replaces every digit with 0, so that a label does not move when only its digits change. */
 export const masked = (text: string): string => text.replace(/\d/g, '0');
 
-/** The texts of the tab that names a board's flag, fullest first. */
+/** Returns the possible texts of a leader's or candidate's title tab, longest first. */
 export const titlesOf = ({ leaderBadgeText, cannotConfirm }: SignModel): string[] => {
   if (leaderBadgeText === undefined) return [];
   const [role = ''] = leaderBadgeText.split(',');
@@ -29,16 +43,19 @@ export const titlesOf = ({ leaderBadgeText, cannotConfirm }: SignModel): string[
     : [...new Set([leaderBadgeText, role])];
 };
 
-/** What decides where the labels stand, and nothing else, so that they are seldom placed anew. */
+/**
+ * Extracts only the parts of the model that affect the labels' positions. Callers use the result as
+ * a cache key, so that labels are seldom placed again.
+ */
 export const shapesOf = (model: MapModel, tags: readonly TagShape[]) => ({
   places: model.places ?? [],
   sides: model.sideLabels.map(
     ({ statement: _now, sideColour: _colour, writesOutcome: _outcome, ...shape }) => shape,
   ),
   titles: model.signs.map((sign) => ({ host: sign.host, texts: titlesOf(sign).map(masked) })),
-  counters: [model.quorumCounter, ...(model.ballots ?? [])].flatMap((one, i) =>
-    one
-      ? { id: i ? `ballot ${one.host}` : 'counter', ...one, have: 0, text: masked(one.text) }
+  counters: [model.quorumCounter, ...(model.ballots ?? [])].flatMap((counter, i) =>
+    counter
+      ? { id: i ? `ballot ${counter.host}` : 'counter', ...counter, have: 0, text: masked(counter.text) }
       : [],
   ),
   cuts: model.cables.flatMap(({ fibre, state, cutPosition }) =>
@@ -47,7 +64,7 @@ export const shapesOf = (model: MapModel, tags: readonly TagShape[]) => ({
   tags,
 });
 
-/** A tag is this many times as high as its type. */
+/** A tag's height, as a multiple of its font size. */
 export const TAG_HEIGHT = 1.35;
 
 export const tagSize = (text: string, type: number, iconWidth = 0): Size => ({
@@ -55,13 +72,20 @@ export const tagSize = (text: string, type: number, iconWidth = 0): Size => ({
   height: TAG_HEIGHT * type,
 });
 
-/** Each board, its node, and the room for its badge. That is kept free, so that no label moves with the light. */
+/**
+ * The rectangles that each replica occupies: its label, its node, and the space for its status
+ * badge. The badge's space is always reserved, so that other labels do not move when the status
+ * changes.
+ */
 export type Boards = readonly {
   readonly host: string;
   readonly parts: readonly [Rect, Rect, ...Rect[]];
 }[];
 
-/** A label between two boards is read as either's, unless it is this many pixels nearer to one. */
+/**
+ * A label must be at least this many pixels closer to its own replica than to any other. Otherwise
+ * it could be read as belonging to either.
+ */
 const MARGIN = 10;
 
 function onBoard(boards: Boards, host: string) {
@@ -86,7 +110,7 @@ function titleRequest(layout: MapLayout, boards: Boards, host: string, texts: re
     ({
       ...at,
       forms: texts.map((text, i) => ({ ...tagSize(text, tagType(layout)), cost: 100 * i })),
-      // The tab keeps off the board's round corners.
+      // Move the tab inwards, away from the rounded corners of the replica's label.
       corners: (size) =>
         beside(
           at.subject[0],
@@ -102,12 +126,13 @@ function titleRequest(layout: MapLayout, boards: Boards, host: string, texts: re
   );
 }
 
-/** Where a tag stands on its link, best first, in thousandths of the link's length. */
+/** The positions to try for a tag on a link, best first, in thousandths of the link's length. */
 const ON_LINK = [500, 420, 580, 340, 660, 260, 740];
 
 /**
- * A control or a block of customers stands at the outer end of its place's board, or beside the node of a place that
- * has none. `block` is the size of the customers' block.
+ * Builds the request for a control or a block of customers. It goes at the outer end of its place's
+ * board, or beside the node if the place has no board. `block` is the size of the customers' block,
+ * and undefined for a control.
  */
 function placeRequest(
   { nodes, unitPx }: MapLayout,
@@ -142,8 +167,8 @@ function placeRequest(
       cost: i * COST.blemish,
     })),
     corners: (size) => [corners(size)[0]!, ...beside(box, 3)(size)],
-    // Every board has a block of customers, so a block must lie closer to its board than a tag does to be seen as
-    // belonging to it.
+    // Use a smaller margin than for tags. Every board has a block of customers, so a block must sit
+    // very close to its own board to be seen as belonging to it.
     margin: 3,
     reach: 3,
     gap: 2,
@@ -158,7 +183,7 @@ function tagRequest(
 ): LabelRequest | null {
   if (on === 'place') return placeRequest(layout, boards, id, size);
   const usual = on === 'pin' ? Math.max(tagType(layout), layout.unitPx) : tagType(layout);
-  // Small type is better than a tag that covers something.
+  // Let a required tag fall back to a 12 px font, which is better than covering something.
   const types = isRequired && usual > 12 ? [usual, 12] : [usual];
   const forms = types.map((type, i) => ({
     ...tagSize(text, type, iconWidth),
@@ -188,7 +213,8 @@ function tagRequest(
     return { ...common, subject: [marker], near, corners: beside(marker, 2), extraCost };
   }
   const pointsOf = ({ points }: typeof cable) => points.map((at) => squareAround(at, 0));
-  // A short link has no place that is nearest to it alone. The tag's line tells which it is.
+  // Require a tag to be nearest to its own link only among long links. A short link has no such
+  // position, so the tag's connector line has to show which link is meant.
   const isLong = ({ length }: typeof cable) => length > 4 * layout.unitPx;
   const rivals = layout.cables.filter((other) => other !== cable && isLong(other) && isLong(cable));
   return {
@@ -219,7 +245,10 @@ function placeNameRequest(layout: MapLayout, boards: Boards, { node, name }: Pla
   };
 }
 
-/** The labels of sides and the counters wait for `plates`, which is not in the first load. */
+/**
+ * Places all labels and returns their positions. `plates` is a lazy-loaded module. While it is
+ * null, the labels of a partition's sides and the vote counters are left out.
+ */
 export function placeLabels(
   layout: MapLayout,
   shapes: ReturnType<typeof shapesOf>,
@@ -239,10 +268,10 @@ export function placeLabels(
     shapes.tags
       .filter(({ on }) => (on === 'pin' || on === 'place') === isSteady)
       .map((tag) => [`tag ${tag.id}`, tagRequest(layout, { boards, pins }, tag)] as const);
-  // What changes seldom chooses first, so that it stays put.
+  // Place the labels that seldom change first, so that they keep their positions.
   const wanted: (readonly [string, LabelRequest | null | undefined])[] = [
     ...shapes.places.map(
-      (one) => [`place ${one.node}`, placeNameRequest(layout, boards, one)] as const,
+      (named) => [`place ${named.node}`, placeNameRequest(layout, boards, named)] as const,
     ),
     ...tags(true),
     ...shapes.sides.map(
@@ -269,7 +298,7 @@ export function placeLabels(
       ...pins,
     ],
     avoid: [
-      // Assistive tools click the centre of a button.
+      // Keep the centre of each button uncovered, because assistive tools click there.
       ...signs.map(({ rect, connectorLine: [node] }) => buttonCentre(rect, node, layout)),
       ...clients.map(({ anchor, pin }) => squareAround(pinButtonCentre(anchor, pin, unitPx), 2)),
       ...shapes.cuts.flatMap(({ fibre, cutPosition }) =>

@@ -1,4 +1,14 @@
-/** Map layout is pure, so that the prerendered page and the browser get the same result. */
+/**
+ * Computes the map's layout: the pixel positions of the land, nodes, cables, clients' pins and
+ * signs (the labels that show each replica's name and value).
+ *
+ * All sizes derive from a drawing unit (`unitPx`), which depends on the viewport. The layout fits a
+ * projection to the viewport, and then places the pins and signs. If some still overlap, it tries
+ * again with smaller units and keeps the best result.
+ *
+ * The layout must stay a pure function that never measures the DOM, so that the prerendered page
+ * and the browser get the same result.
+ */
 import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
 import { placeBoards } from './boards.ts';
 import { bowedCable } from './cable-curve.ts';
@@ -40,6 +50,7 @@ export interface SignText {
   readonly status?: { readonly lines: number; readonly widestText: string };
 }
 
+/** The position and font sizes of a replica's label, in pixels. */
 export interface SignBox {
   readonly host: string;
   readonly rect: Rect;
@@ -52,7 +63,10 @@ export interface SignBox {
   readonly connectorLine: readonly [Point, Point];
 }
 
-/** A closed outline: `ring` is thinned for normal drawing, `smoothedRing` has full detail for zooming. */
+/**
+ * A closed outline of land or a lake. `polygon` is simplified for normal drawing, and
+ * `smoothedRing` has full detail for zooming.
+ */
 export interface Outline {
   readonly polygon: readonly Point[];
   readonly smoothedRing: readonly Point[];
@@ -63,6 +77,9 @@ interface LandShape extends Outline {
   readonly kind: LandRing['kind'];
 }
 
+/**
+ * Where a client is drawn. `anchor` is its real location, and `pin` is the centre of its marker.
+ */
 export interface PersonSpot {
   readonly client: string;
   readonly anchor: Point;
@@ -83,7 +100,7 @@ export interface MapLayout extends ViewportSize {
   readonly lakes: readonly Outline[];
   /** Ids of the nodes that are drawn slightly away from their site's position, because several nodes share that site. */
   readonly offsetNodeIds: readonly string[];
-  /** For each node that is not drawn, the node that stands for it. */
+  /** For each node that is collapsed and so not drawn, the node that represents it. */
   readonly collapsedInto?: Readonly<Record<string, string>>;
   /** Zero-length links between hosts of the same site. They cannot be cut. */
   readonly sameSiteLinks: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
@@ -123,15 +140,18 @@ export const kindFor = ({ width, height, fontScale = 1 }: ViewportSize): LayoutK
 
 const PRESENTER_SCALE = 1.2;
 
-/** Scale factor for the phone layout: 1 in a 360 x 260 px viewport, the smallest in which its labels fit. */
-const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
+/**
+ * Returns the scale factor for the phone layout. It is 1 in a 360 x 260 px viewport, the smallest
+ * in which the labels fit.
+ */
+const phoneScale = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
 
 const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
-  if (presenter === 'part') return Math.max(PRESENTER_UNIT, PHONE_UNIT * onPhones(size));
-  if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, onPhones(size)) : 1);
+  if (presenter === 'part') return Math.max(PRESENTER_UNIT, PHONE_UNIT * phoneScale(size));
+  if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, phoneScale(size)) : 1);
   const scale = Math.min(size.width / REFERENCE.width, size.height / REFERENCE.height);
   if (presenter) return Math.max(PRESENTER_UNIT, PRESENTER_SCALE * REFERENCE.unit * scale);
-  // A low map has width to spare, so its labels shrink less than its height.
+  // A low map has spare width, so shrink its labels by less than its height would suggest.
   const labelScale = Math.min(size.width / REFERENCE.width, Math.max(scale, Math.cbrt(scale)));
   return Math.min(24, Math.max(12, REFERENCE.unit * labelScale));
 };
@@ -163,7 +183,7 @@ const fitProjection = (
   const plane = PROJECTIONS[atlas.projection ?? 'mercator'];
   const offset = ({ dx, dy } = { dx: 0, dy: 0 }): Point => ({ x: dx * unitPx, y: dy * unitPx });
   const at = (host: string): Point => plane(atlas.hosts[host] ?? [0, 0]);
-  const passing = (point: Point): Marker => ({
+  const coverablePoint = (point: Point): Marker => ({
     anchor: point,
     rect: squareAround(offset(), 0),
     mayBeCovered: true,
@@ -194,8 +214,8 @@ const fitProjection = (
             cable.curvature[bent] ?? cable.curvature.phone,
           ).points,
       )
-      .map(passing),
-    ...(atlas.pointsInView ?? []).map(plane).map(passing),
+      .map(coverablePoint),
+    ...(atlas.pointsInView ?? []).map(plane).map(coverablePoint),
   ];
   if (markers.length === 0) return plane;
   const isLow = viewport.kind === 'wide' && viewport.height < LOW_UNITS * unitPx;
@@ -218,7 +238,10 @@ export const tagType = (layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>): 
 /** Coastline points closer than this many pixels are merged. */
 export const COAST_GAP = 1.5;
 
-/** The clip rectangle for land: slightly larger than the viewport, so that clipped edges are hidden. */
+/**
+ * Returns the rectangle to which land is clipped. It is slightly larger than the viewport, so that
+ * the clipped edges are hidden.
+ */
 export const frameOf = ({ width, height }: ViewportSize): Rect => ({
   x: -24,
   y: -24,
@@ -250,8 +273,11 @@ const landShapes = (
   };
 };
 
-/** The shortest link between two places that can still be seen and cut, in drawing units. */
-const LEAST_LINK = 2;
+/**
+ * The minimum length at which a link between two places can still be seen and cut, in drawing
+ * units.
+ */
+const MIN_LINK_LENGTH = 2;
 
 /** Like `fitProjection`, but shows the country's whole outline if the links stay long enough. */
 const fitOutline: typeof fitProjection = (atlas, signs, bent, viewport) => {
@@ -262,7 +288,7 @@ const fitOutline: typeof fitProjection = (atlas, signs, bent, viewport) => {
       .filter(({ a, b }) => hosts[a] && hosts[b] && !hostOffsets[a] && !hostOffsets[b])
       .every(
         ({ a, b }) =>
-          distance(project(hosts[a]!), project(hosts[b]!)) >= LEAST_LINK * viewport.unitPx,
+          distance(project(hosts[a]!), project(hosts[b]!)) >= MIN_LINK_LENGTH * viewport.unitPx,
       );
     if (isUsable) return project;
   }
@@ -270,9 +296,9 @@ const fitOutline: typeof fitProjection = (atlas, signs, bent, viewport) => {
 };
 
 /** On a phone, the map uses alternative label positions if its height-to-width ratio is below this. */
-const LOW = 0.8;
-/** Below this ratio, the atlas's `strip` applies as well. */
-const STRIP = 0.66;
+const LOW_ASPECT_RATIO = 0.8;
+/** Below this height-to-width ratio, the atlas's `strip` overrides apply as well. */
+const STRIP_ASPECT_RATIO = 0.66;
 
 function arrange(
   atlas: MapAtlas,
@@ -338,7 +364,8 @@ function arrange(
     network,
     spotted.map(({ sign, defaultSpot }) => {
       const rect = signRect(nodes[sign.text.host]!, defaultSpot, sign, unitPx);
-      // In a narrow viewport, not all boards fit beside the network.
+      // Keep the label's preferred position inside the viewport. In a narrow viewport, not all
+      // labels fit beside the network.
       const x = Math.max(0.35 * unitPx, Math.min(size.width - 0.35 * unitPx - rect.width, rect.x));
       return { host: sign.text.host, rect: { ...rect, x } };
     }),
@@ -351,7 +378,7 @@ function arrange(
 }
 
 /** If labels overlap other things on the map, these smaller scales are tried in order. */
-const SMALLER = [0.92, 0.84, 0.76, 0.68];
+const FALLBACK_SCALES = [0.92, 0.84, 0.76, 0.68];
 
 /** Lays out the map deterministically, using estimated rather than measured text widths. */
 export const layOut = (
@@ -363,12 +390,12 @@ export const layOut = (
   overlays: readonly Rect[] = [],
 ): MapLayout => {
   const kind = given ?? (presenter === 'part' ? 'phone' : kindFor(size));
-  const low = kind === 'phone' && size.height < LOW * size.width;
+  const low = kind === 'phone' && size.height < LOW_ASPECT_RATIO * size.width;
   const atlas = {
     ...drawn,
     ...(kind === 'phone' && drawn.phone),
     ...(low && drawn.shortScreen),
-    ...(low && size.height < STRIP * size.width && drawn.strip),
+    ...(low && size.height < STRIP_ASPECT_RATIO * size.width && drawn.strip),
   };
   // To allow for a larger browser font, compute the drawing unit for a smaller viewport, then scale it up.
   const { fontScale = 1 } = size;
@@ -383,8 +410,8 @@ export const layOut = (
     });
   const isProjected = presenter === 'part' || (presenter && kind === 'wide' && fontScale === 1);
   let best = at(1);
-  for (const share of SMALLER) {
-    const isLast = share === SMALLER.at(-1);
+  for (const share of FALLBACK_SCALES) {
+    const isLast = share === FALLBACK_SCALES.at(-1);
     if (best.cost < (isProjected || isLast ? COST.astray : COST.blemish)) break;
     const smaller = at(share);
     if (smaller.cost < best.cost) best = smaller;
@@ -392,7 +419,8 @@ export const layOut = (
   const { project, layout } = best;
   return {
     ...layout,
-    // On a crowded map a board may cover a pin. The pin moves, since it is the smaller of the two.
+    // Place the pins again, because on a crowded map a replica's label may now cover a pin. The pin
+    // moves because it is smaller than the label.
     clients: placePins(layout),
     ...landShapes(atlas, size, project),
     sameSiteLinks: Object.entries(atlas.attachedNodeByHost ?? {}).map(([a, b]) => ({

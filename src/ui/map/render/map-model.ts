@@ -1,7 +1,15 @@
-/** A replica's status light. `refusing`: up, but has no quorum for reads or writes. `read-only`: has no write quorum. */
+/**
+ * The view model of the map: plain data that says what to draw, with all text already translated,
+ * but without any pixel positions.
+ */
+
+/**
+ * The state shown by a replica's status light. `refusing` means that it is up but has no quorum for
+ * reads or writes, and `read-only` that it has no write quorum.
+ */
 export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
 
-/** Which of the three side colours a side of a partition has. */
+/** The number of the colour that marks one side of a partition. */
 export type SideColour = 1 | 2 | 3 | 4 | 5;
 
 interface StatusLines {
@@ -9,6 +17,7 @@ interface StatusLines {
   readonly widestText: string;
 }
 
+/** The content of a sign: the label on the map that shows a replica's name, value and status. */
 export interface SignModel {
   readonly host: string;
   readonly name: string;
@@ -16,21 +25,34 @@ export interface SignModel {
   /** Formatted value, e.g. "₹500". */
   readonly value: string;
   readonly statusLight: ReplicaLampState;
-  /** Set for a plainer label: the name alone, or name and value. It has status lights only if something is wrong. */
+  /**
+   * Set to simplify the label to the name alone, or to the name and value. A simplified label has
+   * status lights only if something is wrong.
+   */
   readonly detail?: 'name' | 'value';
-  /** The word shown instead of `value` while the replica refuses or fails to tell it. */
+  /**
+   * The word shown instead of `value` while the replica refuses requests or fails to answer them.
+   */
   readonly refusalText?: string;
-  /** Set while the sides of a partition hold different values, or one refuses. */
+  /**
+   * The colour of the replica's side of a partition. It is set only while the sides hold different
+   * values, or a side refuses requests.
+   */
   readonly side?: SideColour;
-  /** For a city that a partition splits in two: what each side shows, instead of `value`. */
+  /**
+   * For a city whose replicas are on two sides of a partition, the text of each side. It is shown
+   * instead of `value`.
+   */
   readonly valuesBySide?: readonly { readonly side: SideColour; readonly text: string }[];
   readonly isLeader: boolean;
-  /** True while the replica asks for votes. It then has a hollow flag. */
+  /** True while the replica is asking for votes. Its label then shows a hollow flag. */
   readonly isCandidate?: boolean;
   readonly leaderBadgeText?: string;
-  /** For a leader that cannot get a write confirmed: the words that say so. */
+  /** The warning text for a leader that cannot get writes confirmed. Undefined otherwise. */
   readonly cannotConfirm?: string;
-  /** True if a label that is only a name keeps room for a flag. */
+  /**
+   * True if the replica can become leader, so that a name-only label reserves space for the flag.
+   */
   readonly mayLead?: boolean;
   /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
   readonly replicas?: readonly SignModel[];
@@ -63,7 +85,7 @@ export interface SignModel {
   /** True if the replica is missing an acknowledged write. Drawn as a folded corner on a plain label. */
   readonly stale: boolean;
   readonly ariaLabel: string;
-  /** True if the hovered or focused replica cannot reach this one. */
+  /** True if the hovered or focused replica cannot reach this replica. */
   readonly dimmed: boolean;
 }
 
@@ -89,28 +111,33 @@ export interface PersonModel {
   readonly side?: SideColour;
 }
 
+/** A named place on the map that has no replica label. */
 export interface PlaceModel {
   readonly node: string;
   readonly name: string;
 }
 
-/** What decides where a tag stands. */
+/** The properties of a tag (a small text label on the map) that affect its size and position. */
 export interface TagShape {
   readonly id: string;
   /**
-   * `subject` is the host, client or link that the tag is attached to. A tag on a `place` holds a control or a block
-   * of customers.
+   * The kind of element that the tag is attached to: a replica's label ('board'), a node, a
+   * client's pin, a link or a message. A tag on a 'place' holds a control or a block of customers.
    */
   readonly on: 'board' | 'node' | 'pin' | 'link' | 'message' | 'place';
+  /** The id of the host, client or link that the tag is attached to. */
   readonly subject: string;
-  /** Where on the link, in thousandths of its length. */
+  /** The tag's position on its link, in thousandths of the link's length. */
   readonly position?: number;
   readonly text: string;
   /** The size of a block of customers, in drawing units. */
   readonly size?: { readonly width: number; readonly height: number };
-  /** Room before the text, in multiples of the type's size. */
+  /** The space reserved for an icon before the text, as a multiple of the font size. */
   readonly iconWidth?: number;
-  /** Other tags are left out if there is no room. */
+  /**
+   * True if the tag must be shown even when there is no free space. Otherwise it is left out in
+   * that case.
+   */
   readonly isRequired?: boolean;
 }
 
@@ -118,17 +145,21 @@ export type Tone = 'plain' | 'active' | 'wait' | 'bad';
 
 export interface TagModel extends TagShape {
   readonly tone?: Tone;
-  /** For screen readers. A tag without it repeats what is said elsewhere, and is hidden from them. */
+  /**
+   * The text for screen readers. Omit it if the tag only repeats other text, and the tag is then
+   * hidden from screen readers.
+   */
   readonly label?: string;
 }
 
 export interface LabelVariants {
   readonly full: string;
   readonly brief: string;
-  /** Shown instead of `full` where there is room. */
+  /** A longer text that is shown instead of `full` if there is room. */
   readonly detail?: string;
 }
 
+/** The label of one side of a partition. */
 export interface ChipModel {
   readonly group: string;
   readonly sideColour: SideColour;
@@ -143,15 +174,20 @@ export interface ChipModel {
    * Null if the label is only a name and a size.
    */
   readonly widestStatement: LabelVariants | null;
-  /** Set if the partition is repaired: whether this side's writes were lost or kept. */
+  /** After the partition has been repaired, whether this side's writes were lost or kept. */
   readonly writesOutcome?: 'lost' | 'kept';
   readonly hosts: readonly string[];
 }
 
+/** A message in flight. */
 export interface DotModel {
   readonly id: number;
   readonly shape: 'request' | 'copy' | 'vote' | 'answer';
-  /** A `sampled` message is drawn slower than it travelled. */
+  /**
+   * How prominently the message is drawn, from 'hero' (largest) to 'background' (small and faint).
+   * A 'sampled' message is an example from the background traffic, and is drawn slower than it
+   * really travelled.
+   */
   readonly prominence: 'hero' | 'related' | 'sampled' | 'background';
   /** Position on a link (per mille from end a) or on a client's access link (0 = client, 1000 = site). */
   readonly at:
@@ -159,22 +195,25 @@ export interface DotModel {
     | { readonly client: string; readonly positionPerMille: number };
   readonly direction: 1 | -1;
   readonly isDropped: boolean;
-  /** Where on its link a sampled message is going to be lost. */
+  /** For a sampled message that will be lost, the position on its link at which that happens. */
   readonly dropPosition?: number;
   readonly label: string | null;
   /** The protocol's name for the message. Undefined if the map does not show message names. */
   readonly name?: string;
 }
 
-/** What is left of a Raft replica's election timeout. */
+/** A ring around a Raft replica that shows how much of its election timeout remains. */
 export interface RingModel {
   readonly host: string;
-  /** From 1, just after a heartbeat, down to 0. */
+  /**
+   * The remaining fraction of the timeout: 1 just after a heartbeat, and 0 when the timeout
+   * expires.
+   */
   readonly left: number;
   readonly isOverdue: boolean;
 }
 
-/** A row of dots beside a host, of which `have` are filled. */
+/** A counter beside a host, drawn as a row of `of` dots, of which `have` are filled. */
 export interface CounterModel {
   readonly host: string;
   readonly have: number;
@@ -182,7 +221,7 @@ export interface CounterModel {
   readonly text: string;
 }
 
-/** A candidate's votes. `of` is the majority. */
+/** The counter of a candidate's votes. `of` is the number of votes needed for a majority. */
 export interface BallotModel extends CounterModel {
   readonly ariaLabel: string;
 }
@@ -201,13 +240,16 @@ export interface MapModel {
   /** The places that have a client but no value label. */
   readonly places?: readonly PlaceModel[];
   readonly sideLabels: readonly ChipModel[];
-  /** Set if `sideLabels` are the sides of a repaired partition: the links that were cut. */
+  /**
+   * The links that were cut, if `sideLabels` describes a partition that has since been repaired.
+   */
   readonly repairedLinks?: readonly string[];
   /** The quorum counter beside a host, such as "2 of 5" replicas reached. */
   readonly quorumCounter: CounterModel | null;
   readonly ballots?: readonly BallotModel[];
 }
 
+/** The cut that the user is drawing, and the sides of the partition that it would create. */
 export interface StrokePreview {
   readonly fibres: readonly string[];
   readonly cutPositions: readonly number[];

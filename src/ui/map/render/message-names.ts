@@ -1,7 +1,7 @@
 import type { DotModel } from './map-model.ts';
 
 /** Minimum wall time (ms) for which a message's name stays on the map, even after the message arrives. */
-const LEAST_MS = 700;
+const MIN_VISIBLE_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
 /** Maps the text of each message label on the map to its last position and the time when it appeared. */
@@ -21,7 +21,7 @@ export function namedAt(
   for (const [name, { dot, shownSince }] of shown) {
     const moved = named.find(({ id }) => id === dot.id);
     if (moved) shown.set(name, { dot: moved, shownSince });
-    else if (now - shownSince > LEAST_MS) shown.delete(name);
+    else if (now - shownSince > MIN_VISIBLE_MS) shown.delete(name);
   }
   // Label background messages, such as heartbeats, only while no user-triggered message is in flight.
   const isBusy = dots.some(

@@ -5,7 +5,10 @@ import type { PaintContext, Palette } from './paint.ts';
 
 const TOP = -Math.PI / 2;
 
-/** In drawing units. The racks of a collapsed city share a node, so their rings lie one around the other. */
+/**
+ * Returns the radius and line width of a host's ring, in drawing units. The racks of a collapsed
+ * city share one node, so their rings are concentric.
+ */
 function measuresOf({ collapsedInto = {}, offsetNodeIds, kind }: MapLayout, host: string) {
   const city = collapsedInto[host];
   if (city === undefined)

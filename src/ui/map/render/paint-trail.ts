@@ -2,7 +2,10 @@ import { distance, lerpPoint } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { PaintContext, Palette } from './paint.ts';
 
-/** A deterministic pseudo-random value in 0..1 for point `n`, used to make the edge of the user's cut line look torn. */
+/**
+ * Returns a deterministic pseudo-random value from 0 to 1 for point `n`. It makes the edge of the
+ * user's cut line look torn.
+ */
 const tooth = (n: number): number => {
   const mixed = Math.imul(n ^ 0x9e3779b9, 0x85ebca6b);
   return ((mixed ^ (mixed >>> 13)) & 0xffff) / 0xffff;

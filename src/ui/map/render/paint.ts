@@ -57,12 +57,21 @@ type PointWithAngle = Point & { readonly angle: number };
 
 const RADIUS = { hero: 0.62, related: 0.41, sampled: 0.36, background: 0.17 } as const;
 const DEAD_RADIUS = 0.5;
-/** A lost message stops this many drawing units short of where it was lost, so that a cut stays in view. */
+/**
+ * A lost message is drawn stopping this many drawing units before the point where it was lost, so
+ * that it does not hide the cut.
+ */
 const STOPS_SHORT = 2.15;
-/** Sampled messages are left off links shorter than this many drawing units, which they would hide. */
-const LEAST_SAMPLED = 3;
-/** The same for a lost message, which shares its link with the fault's mark. */
-const LEAST_SAMPLED_LOST = 7;
+/**
+ * Sampled messages are not drawn on links shorter than this many drawing units, because they would
+ * hide the link.
+ */
+const MIN_LINK_FOR_SAMPLED = 3;
+/**
+ * The minimum link length for drawing a sampled message that gets lost. It is larger, because the
+ * link also carries the fault's mark.
+ */
+const MIN_LINK_FOR_SAMPLED_LOST = 7;
 const FAINT = 0.6;
 
 /** Cable curves and client access paths by id, so that painting a frame needs no search. */
@@ -193,14 +202,17 @@ const paintFaint = (
   ctx.globalAlpha = 1;
 };
 
-/** Where a message is drawn, and the drawing unit there. */
+/**
+ * Returns the position at which a message is drawn and the drawing unit to use there, or null if
+ * the message is not drawn.
+ */
 const drawnAt = (
   routes: Routes,
   dot: DotModel,
   unit: number,
 ): (PointWithAngle & { unitPx: number }) | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
-  const least = dot.dropPosition === undefined ? LEAST_SAMPLED : LEAST_SAMPLED_LOST;
+  const least = dot.dropPosition === undefined ? MIN_LINK_FOR_SAMPLED : MIN_LINK_FOR_SAMPLED_LOST;
   if (cable && dot.prominence === 'sampled' && cable.length < least * unit) return null;
   const dropPosition = dot.isDropped ? dot.at.positionPerMille : dot.dropPosition;
   const own = cable ? cutUnit(cable, unit) : unit;
@@ -215,7 +227,7 @@ const drawnAt = (
   return at && { ...at, unitPx: Math.max(0.75 * unit, own) };
 };
 
-/** A tail shows a message's direction, also in a still picture. */
+/** Paints a tail behind a message, so that its direction is clear even when nothing moves. */
 const paintTail = (
   ctx: PaintContext,
   { x, y, angle }: PointWithAngle,
@@ -234,16 +246,16 @@ const paintTail = (
   ctx.globalAlpha = 1;
 };
 
-const paintDeath = (
+const paintDropCross = (
   ctx: PaintContext,
   unit: number,
   at: PointWithAngle,
-  death: DroppedMessageCross,
+  cross: DroppedMessageCross,
   palette: Palette,
 ): void => {
   const arm = 0.18 * unit;
   const { x, y } = at;
-  ctx.globalAlpha = death.opacity;
+  ctx.globalAlpha = cross.opacity;
   trace(ctx, 'copy', at, DEAD_RADIUS * unit);
   ctx.lineJoin = 'round';
   ctx.fillStyle = palette.background;
@@ -383,7 +395,8 @@ export const paintMessages = (
 ): void => {
   const labels: Label[] = [];
   const { cuts = [] } = frame;
-  // An arrow would make a cut cable look whole, and a name would hide the cut.
+  // Messages on a cut cable get no arrow, which would make the cable look intact, and no name,
+  // which would hide the cut.
   const isOnCut = ({ at }: DotModel): boolean =>
     'fibre' in at && cuts.some(({ fibre }) => fibre === at.fibre);
   paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unitPx, palette);
@@ -410,9 +423,9 @@ export const paintMessages = (
       if (dot.label !== null) labels.push({ at, text: dot.label });
     }
   }
-  for (const death of frame.dropMarks) {
-    const at = drawnAt(routes, death.dot, layout.unitPx);
-    if (at !== null) paintDeath(ctx, at.unitPx, at, death, palette);
+  for (const cross of frame.dropMarks) {
+    const at = drawnAt(routes, cross.dot, layout.unitPx);
+    if (at !== null) paintDropCross(ctx, at.unitPx, at, cross, palette);
   }
   // Skip message labels on a small map in presenter view. They do not fit, and the client list has the same text.
   if (layout.isPresenterView && layout.kind === 'phone') return;

@@ -2,7 +2,11 @@ import { boundsOf, grown, squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
-/** The whole pixels that messages, crosses and rings can cover. Each rack of a collapsed city adds a ring around the others. */
+/**
+ * Returns the area, rounded to whole pixels, in which messages, crosses and timeout rings can be
+ * painted. The margin grows with the number of racks, because the rings of a collapsed city's racks
+ * are concentric.
+ */
 export function paintedArea(layout: MapLayout): Rect {
   const { cables, clients, nodes, offsetNodeIds, unitPx } = layout;
   const points = [

@@ -1,4 +1,7 @@
-/** Asks for a place for each client's pin. */
+/**
+ * Sizes and positions the pins that mark clients on the map. This module describes each pin's
+ * preferred position and costs, and `place` picks the best position.
+ */
 import { centreOf, distance, holds, lerpPoint, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
@@ -19,13 +22,19 @@ export const pinRadius = ({ unitPx, isPresenterView }: Scale): number =>
 
 export const pinBox = (scale: Scale, pin: Point): Rect => squareAround(pin, pinRadius(scale));
 
-/** A city whose racks are collapsed is a larger disc, and a rack a smaller one. */
+/**
+ * Returns a node's radius in pixels. A city whose racks are collapsed is larger than a normal node,
+ * and a rack is smaller.
+ */
 export function nodeRadius(layout: Nodes, node: string, isCity: boolean): number {
   const usual = layout.offsetNodeIds.includes(node) ? 0.24 : 0.44;
   return (isCity ? (layout.kind === 'wide' ? 0.8 : 0.62) : usual) * layout.unitPx;
 }
 
-/** A city keeps the room for its disc while its racks are shown, so that nothing moves when they collapse. */
+/**
+ * Returns the space that each node occupies. A city reserves the space for its collapsed disc even
+ * while its racks are shown, so that nothing moves when they collapse.
+ */
 export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rect[] {
   const { cables, offsetNodeIds, collapsedInto = {} } = layout;
   const cities = offsetNodeIds.flatMap((rack) => {
@@ -38,7 +47,10 @@ export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rec
   });
 }
 
-/** The centre of a client's button, which covers both its marker (`pin`) and its map location (`foot`). */
+/**
+ * Returns the centre of a client's button, which covers both its marker (`pin`) and its location on
+ * the map (`foot`).
+ */
 export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
   const dot = FOOT_RADIUS * unit;
   const hit = HIT_RADIUS * unit;
@@ -47,7 +59,10 @@ export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
   return { x: middle(foot.x, pin.x), y: middle(foot.y, pin.y) };
 }
 
-/** Moves the pins that something covers, boards included. */
+/**
+ * Returns a position for each client's pin. A pin moves from its current position if an overlay, a
+ * node or a replica's label covers it.
+ */
 export function placePins(
   layout: Scale & Nodes & Pick<MapLayout, 'width' | 'height' | 'overlays' | 'clients' | 'signs'>,
   lines: readonly (readonly Point[])[] = [],
@@ -71,7 +86,8 @@ export function placePins(
         const at = centreOf(rect);
         const centre = pinButtonCentre(anchor, at, unitPx);
         const line = [0.2, 0.4, 0.6, 0.8].map((part) => lerpPoint(anchor, at, part));
-        // On another client's location, or with its line through another pin, it would seem to be that client's.
+        // Penalize a pin that sits on another client's location, or whose line passes through
+        // another pin, because it would seem to belong to that client.
         const isMisleading =
           feet.some((foot) => distance(foot, at) < radius) ||
           others.some((other) => line.some((point) => distance(centreOf(other), point) < radius));

@@ -1,4 +1,17 @@
-/** Decides where everything on the map stands: boards, pins, tags, the labels of sides, and counters. */
+/**
+ * Places boxes on the map so that they do not overlap. Replicas' labels, clients' pins, tags and
+ * counters all use it.
+ *
+ * Each box is described by a `BoxRequest`: its possible sizes, the thing that it labels (its
+ * subject), and its preferred positions. Every candidate position has a cost (see `COST`). Boxes
+ * are placed greedily, in the order of the requests. For each box, the search tries the preferred
+ * positions and then a grid around the subject, and keeps the cheapest. Further passes move boxes
+ * that still have a problem. Finally, a badly placed box is placed again together with a neighbour,
+ * in case that neighbour can make room.
+ *
+ * The result is deterministic. A box that has a `home` position stays there unless that position
+ * has a problem.
+ */
 import {
   boundsOf,
   centreOf,
@@ -14,40 +27,63 @@ import {
 } from './geometry.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 
-/** What was on the map before. */
+/** The map on which boxes are placed: its size, and everything that is already on it. */
 export interface Ground extends Size {
   readonly unitPx: number;
   readonly obstacles: readonly Rect[];
-  /** Areas that a box covers only if nothing else is free. */
+  /** Areas that a box should cover only if no other position is free. */
   readonly avoid?: readonly Rect[];
-  /** Links and other lines, which a box would rather not cross. */
+  /** Links and other lines. Crossing a line adds to a position's cost. */
   readonly lines?: readonly (readonly Point[])[];
 }
 
-/** One way to draw a box. A shorter form costs more. */
+/**
+ * One possible size of a box, such as for a full or an abbreviated text. A less preferred form has
+ * a higher `cost`.
+ */
 interface Form extends Size {
   readonly cost?: number;
   readonly variant?: number;
 }
 
+/** A request to place one box, with the constraints and preferences for its position. */
 export interface BoxRequest {
-  /** Cheapest first. */
+  /** The possible sizes of the box, cheapest first. */
   readonly forms: readonly Form[];
-  /** What the box names. It stands no nearer to any of `rivals` than to this. */
+  /** The rectangles of the thing that the box labels. */
   readonly subject: readonly Rect[];
+  /**
+   * Other things that the box could be mistaken to label. The box must not be closer to any of them
+   * than to its subject.
+   */
   readonly rivals?: readonly Rect[];
-  /** How many pixels nearer to its subject it must be, if no line joins them. It would rather have twice as many. */
+  /**
+   * By how many pixels the box must be closer to its subject than to any rival. Twice this margin
+   * is preferred. It is used for boxes without a line to their subject.
+   */
   readonly margin?: number;
-  /** A top left corner from the atlas, which the box leaves only if something is wrong there. */
+  /**
+   * A predefined top left corner. The box moves away from it only if that position has a problem.
+   */
   readonly home?: Point;
-  /** The top left corners that look best, in order. */
+  /** Returns the preferred top left corners for a box of the given size, best first. */
   readonly corners?: (size: Size) => readonly Point[];
-  /** Any other place within this many drawing units of the subject will do; the nearer to `near`, the better. */
+  /**
+   * How far from the subject the box may be placed, in drawing units, when none of `corners` is
+   * good enough.
+   */
   readonly reach: number;
+  /**
+   * The ideal centre of the box. Among the positions within `reach`, those closer to this point
+   * cost less.
+   */
   readonly near: Point;
-  /** The space that the box keeps around itself if it can, in pixels. */
+  /** The free space to keep around the box if possible, in pixels. */
   readonly gap: number;
-  /** A required box takes the least bad place. Any other is left out if it would cover something or stand astray. */
+  /**
+   * True if the box must be placed, even at a bad position. Otherwise it is left out if it would
+   * cover something or be too close to a rival.
+   */
   readonly isRequired?: boolean;
   readonly crossingCost?: number;
   readonly extraCost?: (rect: Rect, others: readonly Rect[]) => number;
@@ -59,7 +95,16 @@ export interface PlacedBox {
   readonly cost: number;
 }
 
-/** Each fault outweighs any number of lesser ones. For scale, a drawing unit further away costs `distance`. */
+/**
+ * The cost of each kind of problem with a position. The first three are so far apart that each
+ * outweighs any number of lesser problems.
+ * - `covers`: the box covers something, or leaves the viewport.
+ * - `astray`: the box is too close to a rival, and so seems to label the wrong thing.
+ * - `blemish`: a cosmetic problem, such as being too close to another box.
+ * - `doubt`: the box keeps its minimum margin from rivals, but not the preferred margin.
+ * - `crossing`: the box crosses a line.
+ * - `distance`: the cost per drawing unit of distance from the ideal position.
+ */
 export const COST = {
   covers: 1e8,
   astray: 1e6,
@@ -68,20 +113,27 @@ export const COST = {
   crossing: 40,
   distance: 5,
 };
-/** Spacing of the places that are tried, in drawing units. */
+/** The spacing of the grid of candidate positions, in drawing units. */
 const STEP = 0.5;
-/** Moving a box can free or spoil the place of an earlier one, so there are several passes. */
+/**
+ * The maximum number of passes. Moving one box can free or block the position of an earlier box, so
+ * one pass is not always enough.
+ */
 const ROUNDS = 3;
 
 const covering = (share: number): number => COST.covers * (1 + 10 * share);
 
-/** The gap to the nearest of `things`, or `most` if all are further. */
+/**
+ * Returns the distance from `rect` to the nearest of `things`, or `most` if they are all further
+ * away.
+ */
 function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
   const right = rect.x + rect.width;
   const bottom = rect.y + rect.height;
   let least = most;
   for (const thing of things) {
-    // A link has many points, and most are too far along one axis to need a square root.
+    // Skip things that are too far away along one axis. A link has many points, and this avoids a
+    // square root for most of them.
     if (thing.x - right >= least || rect.x - thing.x - thing.width >= least) continue;
     if (thing.y - bottom >= least || rect.y - thing.y - thing.height >= least) continue;
     least = Math.min(least, gapBetween(thing, rect));
@@ -89,7 +141,10 @@ function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
   return least;
 }
 
-/** Corners at which a box lines up with `rect`, `air` pixels away: above, below, then left and right. */
+/**
+ * Returns a function that lists the top left corners at which a box is aligned with an edge of the
+ * rectangle, `air` pixels away from it. The order is above, below, and then left and right.
+ */
 export const beside =
   ({ x, y, width, height }: Rect, air: number) =>
   (size: Size): Point[] => [
@@ -101,10 +156,17 @@ export const beside =
     ),
   ];
 
-/** The search reads millions of rectangles, and is several times as fast if they all have one shape. */
-const plain = ({ x, y, width, height }: Rect): Rect => ({ x, y, width, height });
+/**
+ * Copies a rectangle into an object with exactly these four fields. The search reads millions of
+ * rectangles, and runs several times as fast if they all have the same hidden class.
+ */
+const plainRect = ({ x, y, width, height }: Rect): Rect => ({ x, y, width, height });
 
-/** Returns the cost of a request's place among `others`, or any number from `limit` up as soon as that is reached. */
+/**
+ * Builds the cost function for a map. The innermost function returns the cost of placing a
+ * request's box at `rect`, given the `others` that are already placed. It stops early once the cost
+ * reaches `limit`, and then returns some value of at least `limit`.
+ */
 function costIn(ground: Ground) {
   const { width, height, obstacles, avoid = [] } = ground;
   const viewport = { x: 0, y: 0, width, height };
@@ -115,7 +177,7 @@ function costIn(ground: Ground) {
   return (request: BoxRequest, others: readonly Rect[]) => {
     const { subject, rivals = [], margin = 0, gap, crossingCost = COST.crossing } = request;
     const given = [...obstacles, ...others];
-    const things = given.map(plain);
+    const things = given.map(plainRect);
     return (rect: Rect, limit = Infinity): number => {
       const area = rect.width * rect.height;
       const roomy = grown(rect, gap);
@@ -130,7 +192,8 @@ function costIn(ground: Ground) {
       }
       const own = gapTo(subject, rect);
       const other = gapTo(rivals, rect, own + 2 * margin);
-      // A required box that cannot keep its margin keeps as much of it as it can.
+      // Charge for each missing pixel of margin, so that a required box keeps as much of its margin
+      // as it can.
       if (other < own + margin)
         cost += COST.astray + (margin && COST.doubt * (own + margin - other));
       else if (other < own + 2 * margin) cost += COST.doubt;
@@ -147,6 +210,10 @@ function costIn(ground: Ground) {
   };
 }
 
+/**
+ * Returns the cheapest position for a request, or `now` if no position is cheaper than the current
+ * one.
+ */
 function bestPlace(
   { width, height, unitPx }: Ground,
   request: BoxRequest,
@@ -170,7 +237,7 @@ function bestPlace(
     if (formCost >= least) break;
     const corners = request.corners?.(size) ?? [];
     for (const [order, corner] of corners.entries())
-      consider(plain({ ...corner, ...size }), formCost + order);
+      consider(plainRect({ ...corner, ...size }), formCost + order);
     if (reach === 0 || formCost + corners.length >= least) continue;
     const area = grown(boundsOf(subject), reach);
     const right = Math.min(area.x + area.width, width - size.width - 2);
@@ -186,22 +253,28 @@ function bestPlace(
   return best;
 }
 
-/** Returns a place for each request, or null if it is left out. Earlier requests choose first. */
+/**
+ * Returns a position for each request, or null for a box that is left out. Earlier requests get the
+ * better positions.
+ */
 export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedBox | null)[] {
   const costOf = costIn(ground);
   let boxes = requests.map(({ home, forms: [form] }): PlacedBox | null =>
-    home && form ? { rect: plain({ ...home, ...form }), variant: 0, cost: 0 } : null,
+    home && form ? { rect: plainRect({ ...home, ...form }), variant: 0, cost: 0 } : null,
   );
   const othersOf = (i: number): Rect[] =>
     boxes.flatMap((box, j) => (box && j !== i ? [box.rect] : []));
-  const judged = (i: number): PlacedBox | null => {
+  const withCurrentCost = (i: number): PlacedBox | null => {
     const box = boxes[i];
     return box ? { ...box, cost: costOf(requests[i]!, othersOf(i))(box.rect) } : null;
   };
-  /** Moves a box that has no place, or a faulty one. Returns true if it moved. */
+  /**
+   * Tries to move a box that has no position yet, or whose position has a problem. Returns true if
+   * the box moved.
+   */
   const improve = (i: number): boolean => {
     const request = requests[i]!;
-    const now = judged(i);
+    const now = withCurrentCost(i);
     if (now && now.cost < COST.blemish) return false;
     boxes[i] = bestPlace(ground, request, costOf(request, othersOf(i)), now);
     return boxes[i] !== now;
@@ -210,14 +283,15 @@ export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedB
     const movable = [...requests.keys()].filter((i) => round === 0 || requests[i]!.home);
     if (!movable.map(improve).includes(true)) break;
   }
-  // A box may be kept from its subject by a neighbour that has room elsewhere, so the two are placed anew together.
+  // A box may be far from its subject only because a neighbour is in the way and could go
+  // elsewhere. So remove both, place this box first, and keep the result if it costs less.
   for (const [i, { subject }] of requests.entries()) {
     const neighbours = boxes
       .flatMap((box, j) => (box && j !== i ? [{ j, gap: gapTo(subject, box.rect) }] : []))
       .toSorted((a, b) => a.gap - b.gap);
     for (const { j } of neighbours.slice(0, 2)) {
-      if ((judged(i)?.cost ?? 0) < COST.astray) break;
-      const total = () => (judged(i)?.cost ?? Infinity) + (judged(j)?.cost ?? COST.astray / 2);
+      if ((withCurrentCost(i)?.cost ?? 0) < COST.astray) break;
+      const total = () => (withCurrentCost(i)?.cost ?? Infinity) + (withCurrentCost(j)?.cost ?? COST.astray / 2);
       const before = boxes;
       const least = total();
       boxes = boxes.with(i, null).with(j, null);
@@ -226,5 +300,5 @@ export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedB
       if (total() >= least || (requests[j]!.isRequired && !boxes[j])) boxes = before;
     }
   }
-  return boxes.map((_, i) => judged(i));
+  return boxes.map((_, i) => withCurrentCost(i));
 }

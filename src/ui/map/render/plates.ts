@@ -1,4 +1,7 @@
-/** Asks for a place for the labels of a partition's sides and for counters, and positions a cut's preview. */
+/**
+ * Builds the placement requests for the labels of a partition's sides (chips) and for vote
+ * counters. Also positions the tooltip that previews a cut.
+ */
 import { polygonContains, polygonHull } from 'd3';
 import type { Point, Rect } from './geometry.ts';
 import { thinned } from './coast.ts';
@@ -19,13 +22,19 @@ import type { ChipModel, CounterModel, LabelVariants } from './map-model.ts';
 import { COST, beside } from './place.ts';
 import { textWidth } from './text-width.ts';
 
-/** What decides where a side's label stands. It leaves out the current statement, so that the label stays put. */
+/**
+ * The properties of a side's label that affect its position. The current statement is left out, so
+ * that the label does not move when that text changes.
+ */
 type ChipShape = Pick<
   ChipModel,
   'group' | 'name' | 'replicaCountText' | 'shortCountText' | 'widestStatement' | 'hosts'
 >;
 
-/** The parts of a side's label: which replica count follows the name, and the line under it. */
+/**
+ * One layout of a side's label: how many lines the name takes, which form of the replica count
+ * follows it, and which text goes on the line below.
+ */
 interface ChipForm {
   /** The number of lines that the name takes. */
   readonly nameLineCount: 0 | 1 | 2;
@@ -33,21 +42,24 @@ interface ChipForm {
   readonly line: keyof LabelVariants | null;
 }
 
-/** A low map has small boards, but the width for numbers that can be read from a distance. */
-const leastNumber = ({ width }: MapLayout, otherwise: number): number =>
+/**
+ * Returns the minimum font size for numbers. A low but wide map has a small drawing unit, yet
+ * enough width for numbers that can be read from a distance.
+ */
+const minNumberFontSize = ({ width }: MapLayout, otherwise: number): number =>
   width >= 600 ? 14 : otherwise;
 
 export const counterType = (layout: MapLayout): number =>
-  plateType(layout, 0.9, leastNumber(layout, 0));
+  plateType(layout, 0.9, minNumberFontSize(layout, 0));
 
-/** Font sizes of a side's label, with minimums that keep it legible on a phone. */
+/** Returns the font sizes of a side's label, with minimums that keep it legible on a phone. */
 export const chipType = (layout: MapLayout): { readonly title: number; readonly line: number } => ({
-  title: plateType(layout, layout.kind === 'wide' ? 1.19 : 1, leastNumber(layout, 13)),
-  line: plateType(layout, 0.9, leastNumber(layout, 12)),
+  title: plateType(layout, layout.kind === 'wide' ? 1.19 : 1, minNumberFontSize(layout, 13)),
+  line: plateType(layout, 0.9, minNumberFontSize(layout, 12)),
 });
 export const CHIP_LEADING = 1.3;
 
-/** The forms of a side's label, fullest first. */
+/** The possible layouts of a side's label, from the most to the least detailed. */
 export const FORMS: readonly ChipForm[] = [
   ...(
     [
@@ -64,7 +76,7 @@ export const FORMS: readonly ChipForm[] = [
   { nameLineCount: 0, count: 'shortCountText', line: null },
 ];
 
-/** The lines of a side's name. The replica count follows the last one. */
+/** Splits a side's name into lines. The replica count is drawn after the last line. */
 export function nameLinesOf(name: string, { nameLineCount }: ChipForm): readonly string[] {
   if (nameLineCount < 2) return [nameLineCount === 0 ? '' : `${name} `];
   const words = name.split(' ');
@@ -94,12 +106,18 @@ const middleOf = (points: readonly Point[]): Point => ({
 
 /** Maximum distance in drawing units from a side's label to one of the side's nodes or value labels. */
 const CHIP_REACH = 5;
-/** Text without a plate is illegible on a link, so every shorter form is tried first. */
-const ON_A_LINK = 5000;
+/**
+ * The cost of a label that crosses a link. Text without a background is illegible there, so the
+ * cost is high enough that every shorter form is preferred.
+ */
+const LINK_CROSSING_COST = 5000;
 /** The width of a city with its racks, in drawing units. */
-const CITY = 4;
+const CITY_WIDTH = 4;
 
-/** Tests whether a label stands between a side's links, and whether it keeps off the edge of the side's hull. */
+/**
+ * Returns two tests for a label's position: whether it lies inside the convex hull of a side's
+ * links, and whether it avoids the edge of the side's coloured area.
+ */
 function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]) {
   const points = cables
     .filter(({ a, b }) => hosts.includes(a) && hosts.includes(b))
@@ -113,7 +131,10 @@ function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]
   return { isInside, isOffEdge };
 }
 
-/** A label in one row with another side's value label, and close to it, reads as that replica's. */
+/**
+ * Returns whether a position is level with, and close to, the label of a replica on another side. A
+ * side's label there would seem to describe that replica.
+ */
 const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: Rect): boolean =>
   signs.some(
     ({ host, rect }) =>
@@ -122,7 +143,10 @@ const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: 
       Math.abs(spot.y + spot.height / 2 - rect.y - rect.height / 2) < rect.height / 2,
   );
 
-/** A side's label, in the fullest form that fits. Null if the side is out of view. */
+/**
+ * Builds the placement request for a side's label, preferring the most detailed form that fits.
+ * Returns null if the side is outside the viewport.
+ */
 export function sideRequest(
   layout: MapLayout,
   boards: Boards,
@@ -141,10 +165,11 @@ export function sideRequest(
   const side = (isOwn: boolean): Rect[] =>
     things.filter(({ host }) => chip.hosts.includes(host) === isOwn).map(({ rect }) => rect);
   const subject = side(true);
-  // A rack that is cut off stands amid its city, so its label cannot keep away from the city's other nodes.
+  // A cut-off rack is drawn in the middle of its city, so its label cannot be required to keep away
+  // from the city's other nodes.
   const isRack = chip.hosts.every((host) => layout.offsetNodeIds.includes(host));
   const isApart = (rect: Rect): boolean =>
-    subject.every((one) => gapBetween(one, rect) > CITY * unitPx);
+    subject.every((own) => gapBetween(own, rect) > CITY_WIDTH * unitPx);
   const forms = FORMS.filter(
     ({ line, count, nameLineCount }) =>
       !(isSmall && (line === 'detail' || count === 'replicaCountText')) &&
@@ -155,13 +180,15 @@ export function sideRequest(
     layout.lands.find(({ kind }) => kind === 'country')?.polygon ?? [],
     0.5 * unitPx,
   );
-  // Background clients stand around the nodes, and any board may get a tab for its flag.
+  // Prefer to keep clear of the space around nodes, where background clients are drawn, and above
+  // each replica's label, where a leader's title may appear.
   const busy = [
     ...Object.values(nodes).map((node) => squareAround(node, 1.1 * unitPx)),
     ...boards.map(({ parts: [rect] }) => ({ ...rect, y: rect.y - 1.5 * tagType(layout) })),
   ];
   const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
-  // There is no room between a country's cities, so the label lines up under or over one of its side's boards.
+  // On a country's map there is no room between the cities, so align the label below or above the
+  // label of one of this side's replicas.
   const aligned = boards.filter(({ host }) => outline.length > 0 && chip.hosts.includes(host));
   return {
     forms: forms.map((form, i) => ({
@@ -178,11 +205,11 @@ export function sideRequest(
     near: middleOf(seen),
     reach: CHIP_REACH,
     gap: minLabelGap,
-    crossingCost: ON_A_LINK,
+    crossingCost: LINK_CROSSING_COST,
     extraCost(rect) {
       if (aligned.some(({ parts }) => parts[0].x === rect.x)) return 0;
       const isCrowded =
-        busy.some((one) => overlaps(one, rect)) || outline.some((point) => holds(rect, point));
+        busy.some((area) => overlaps(area, rect)) || outline.some((point) => holds(rect, point));
       const cost = isCrowded ? 30 : 0;
       if (outline.length > 0 || isInside(rect)) return cost;
       const misleads = isPhone && isBesideOtherSide(layout, chip, rect);
@@ -194,7 +221,10 @@ export function sideRequest(
 
 /** Maximum distance in drawing units from the quorum counter to its host, so that it clearly belongs to that host. */
 const COUNTER_REACH = 6;
-/** A counter keeps off its host's election timeout. */
+/**
+ * The radius around a host, in drawing units, that a counter leaves free for the ring that shows
+ * the election timeout.
+ */
 const RING_REACH = { node: 0.9, city: 1.6 };
 
 export function counterRequest(layout: MapLayout, counter: CounterModel): LabelRequest | null {
@@ -215,17 +245,17 @@ export function counterRequest(layout: MapLayout, counter: CounterModel): LabelR
     forms: [{ width, height: Math.ceil(Math.max(1.8 * unitPx, 1.5 * type)) }],
     subject: [squareAround(node, 0)],
     rivals: Object.values(layout.nodes)
-      .filter((other) => distance(other, node) > CITY * unitPx)
+      .filter((other) => distance(other, node) > CITY_WIDTH * unitPx)
       .map((other) => squareAround(other, 0)),
     near: node,
     reach: COUNTER_REACH,
     gap: layout.minLabelGap,
-    crossingCost: ON_A_LINK,
+    crossingCost: LINK_CROSSING_COST,
     extraCost: (rect) => (distanceToRect(node, rect) < ring || hidesPin(rect) ? COST.blemish : 0),
   };
 }
 
-/** Pixels between the pointer and the bubble above it that previews a cut. */
+/** The distance in pixels between the pointer and the tooltip above it that previews a cut. */
 const ABOVE = { mouse: 30, finger: 56 } as const;
 
 /**

@@ -20,6 +20,7 @@ export interface ProofArrow {
   readonly relation: 'after' | 'before';
 }
 
+/** The content of a violation diagram, before it is laid out. */
 export interface ProofShape {
   readonly rows: readonly string[];
   readonly bars: readonly ProofBar[];
@@ -42,8 +43,9 @@ export interface PlacedBar {
 export interface PlacedArrow {
   readonly relation: ProofArrow['relation'];
   readonly path: string;
-  /** `tip` is the position of the arrow's tip. `labelPosition` is the position of the number that labels the arrow. */
+  /** The position of the arrow's tip. */
   readonly tip: { readonly x: number; readonly y: number };
+  /** The position of the number that labels the arrow. */
   readonly labelPosition: { readonly x: number; readonly y: number };
 }
 
@@ -96,7 +98,7 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
       const x2 = Math.max(xOf(bar.start) + BAR * size, xOf(bar.end));
       const availableWidth = right - left - 2 * pad;
       const note = bar.note === '' ? 0 : textWidth(`\u2003${bar.note}`, size);
-      const lines = wrapped(bar.text, availableWidth, size, note);
+      const lines = wrapText(bar.text, availableWidth, size, note);
       const wide = lines.map((line) => textWidth(line, size, 400));
       const widest = Math.max(...wide.slice(0, -1), wide.at(-1)! + note);
       const textX = Math.max(left + pad, Math.min(x1, right - pad - widest));
@@ -213,7 +215,7 @@ function placedArrow(
 }
 
 /** Wraps text into lines `availableWidth` pixels wide, without splitting words. Keeps `behind` pixels free on the last line. */
-function wrapped(text: string, availableWidth: number, size: number, behind: number): string[] {
+function wrapText(text: string, availableWidth: number, size: number, behind: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;

@@ -1,3 +1,5 @@
+/** The sizes and geometry of a sign: the label on the map that shows a replica's name and value. */
+
 import type { SignSpot } from '../atlas/mumbai.ts';
 import { ageLine, letterIn } from './age-line.ts';
 import { CELL, flapCellCount } from './flap.ts';
@@ -6,16 +8,22 @@ import type { Point, Rect, Size } from './geometry.ts';
 import type { LayoutKind, PresenterScale, SignBox, SignText, ViewportSize } from './layout.ts';
 import { textWidth } from './text-width.ts';
 
-/** A board with the frame that is drawn around it. */
+/** Returns the bounds of a sign including the border that is drawn around it. */
 export const casingOf = (rect: Rect, unit: number): Rect => grown(rect, 0.12 * unit);
 
-/** A board with only a name has its status light on a badge, which stands out to the right. */
+/**
+ * Returns the bounds of the badge that holds the status light of a name-only sign. The badge sticks
+ * out to the right. The list is empty for other signs.
+ */
 export const badgeOf = ({ rect, headerHeight }: SignBox, unit: number): Rect[] =>
   rect.height > headerHeight
     ? []
     : [squareAround({ x: rect.x + rect.width + 0.15 * unit, y: rect.y + 0.38 * unit }, 0.5 * unit)];
 
-/** The room for a flag at the end of the name's band, as a share of the band's height. */
+/**
+ * The width reserved for a leader's flag at the end of a sign's header, as a fraction of the
+ * header's height.
+ */
 export const FLAG_ROOM = 0.85;
 
 export interface SignMeasures {
@@ -61,7 +69,7 @@ const MEASURES = {
     paddingLeft: 0.4,
     minWidth: 5.4,
   },
-  // Presenter view, where the name too is read from afar.
+  // For presenter view, where the name must also be legible from a distance.
   presenter: {
     nameSize: 1.42,
     valueSize: 1.9,
@@ -70,7 +78,7 @@ const MEASURES = {
     paddingLeft: 0.5,
     minWidth: 7.6,
   },
-  // Presenter view with several maps side by side, or many labels.
+  // For presenter view with several maps side by side, or with many labels.
   part: {
     nameSize: 1.42,
     valueSize: 1.42,
@@ -81,17 +89,26 @@ const MEASURES = {
   },
 } satisfies Record<string, SignMeasures>;
 
-/** A long value is set smaller, down to this size in drawing units, so that its label keeps its size and place. */
-const LEAST_VALUE = { wide: 1.42, phone: 1 };
+/**
+ * The smallest font size of a value, in drawing units. A long value shrinks down to this size, so
+ * that its label keeps its size and position.
+ */
+const MIN_VALUE_SIZE = { wide: 1.42, phone: 1 };
 /** A map with more labels than this, or with extra lines on them, gets the smaller labels. */
-const FEW = 5;
-/** So does a map that is narrower or lower than this, in pixels. */
+const MAX_LARGE_SIGNS = 5;
+/** A map that is narrower or lower than this, in pixels, also gets the smaller labels. */
 const SMALL_MAP = { width: 350, height: 270 };
 
-/** Font size of a replica's name: at least 10.5 px, to stay legible when a crowded map shrinks its labels. */
+/**
+ * Returns the font size of a replica's name. It is at least 10.5 px, to stay legible when a crowded
+ * map shrinks its labels.
+ */
 const nameSizeOf = (m: SignMeasures, unit: number): number => Math.max(10.5, m.nameSize * unit);
 
-/** The width that a label's status lights take, in drawing units. Several stand in two staggered rows. */
+/**
+ * Returns the width of a label's status lights, in drawing units. Several lights are arranged in
+ * two staggered rows.
+ */
 export const lampsWidth = (lamps: number): number => 1.35 + (lamps - 1) * LAMP_STEP;
 export const LAMP_STEP = 0.36;
 
@@ -111,7 +128,7 @@ export function signMeasures(
   const isDense =
     width < SMALL_MAP.width ||
     height < SMALL_MAP.height ||
-    texts.length > FEW ||
+    texts.length > MAX_LARGE_SIGNS ||
     texts.some(({ showsAge, status }) => showsAge ?? status);
   if (presenter === 'part') return MEASURES.part;
   if (presenter && kind === 'wide') return MEASURES[isDense ? 'part' : 'presenter'];
@@ -131,7 +148,7 @@ export const signSize = (
     const width = textWidth(name, nameSizeOf(m, unit)) + (m.paddingLeft + end) * unit;
     return { text, name, width: Math.ceil(width), height: m.headerHeight * unit };
   }
-  const cell = CELL * LEAST_VALUE[presenter === 'part' ? 'wide' : kind];
+  const cell = CELL * MIN_VALUE_SIZE[presenter === 'part' ? 'wide' : kind];
   const cells = Math.max(4, flapCellCount(text.value));
   const line = text.showsAge ? ageLine(unit, presenter !== false) : 0;
   const status = text.status === undefined ? 0 : ageLine(unit, presenter !== false);
@@ -160,7 +177,10 @@ export const signRect = (node: Point, spot: SignSpot, sign: SignSize, unit: numb
   return { x, y: spot.side === 'north' ? y - height : y, width, height };
 };
 
-/** The line from a node to the side of its board that faces it. It is level or upright if it can be. */
+/**
+ * Returns the connector line from a node to the nearest edge of its sign. The line is horizontal or
+ * vertical if possible.
+ */
 export function stemOf(node: Point, { x, y, width, height }: Rect, unit: number): [Point, Point] {
   const within = (at: number, from: number, length: number, inset: number): number =>
     Math.max(from + inset * unit, Math.min(from + length - inset * unit, at));
@@ -187,14 +207,20 @@ export const signBox = (
   connectorLine: stemOf(node, rect, unit),
 });
 
-/** The focus ring lies 5 px outside the label, or nearer where the edge of the map would cut it off. */
+/**
+ * Returns the bounds of a label's focus ring. The ring is 5 px outside the label, or closer if the
+ * edge of the map would cut it off.
+ */
 export function focusRingOf(rect: Rect, { width, height }: Size): Rect {
   const right = rect.x + rect.width;
   const bottom = rect.y + rect.height;
   return grown(rect, Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom)));
 }
 
-/** A small square at the centre of a replica's map button. Assistive tools click there, so nothing may cover it. */
+/**
+ * Returns a small square at the centre of a replica's map button. Assistive tools click there, so
+ * nothing may cover it.
+ */
 export function buttonCentre(board: Rect, node: Point, map: Size & { unitPx: number }): Rect {
   const rect = focusRingOf(board, map);
   const hit = 0.9 * map.unitPx;

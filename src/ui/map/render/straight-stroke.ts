@@ -17,10 +17,10 @@ const CANDIDATES = [500, 420, 580, 340, 660, 260, 740, 180, 820];
 
 type Line = readonly [Point, Point];
 
-const through = (one: Point, other: Point, overshoot: number): Line => {
-  const length = distance(one, other);
+const through = (start: Point, end: Point, overshoot: number): Line => {
+  const length = distance(start, end);
   const beyond = length === 0 ? 0 : overshoot / length;
-  return [lerpPoint(one, other, -beyond), lerpPoint(one, other, 1 + beyond)];
+  return [lerpPoint(start, end, -beyond), lerpPoint(start, end, 1 + beyond)];
 };
 
 const across = (cable: CableCurve, where: number, reach: number): Line => {
@@ -59,8 +59,9 @@ const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly P
   );
 
 /**
- * Finds a straight line across the map that crosses exactly the links `fibres` and stays far from nodes. The line
- * extends `overshoot` px beyond the outermost of those links. Null if there is no such line.
+ * Finds a straight line across the map that crosses exactly the links `fibres` and stays far from
+ * nodes. The line extends `overshoot` px beyond the outermost of those links. Returns null if there
+ * is no such line.
  */
 export const straightStroke = (
   cables: readonly CableCurve[],
@@ -73,7 +74,8 @@ export const straightStroke = (
   let bestClearance = -1;
   for (const line of candidateLines(wanted, overshoot)) {
     const marks = strokeCuts(line, cables, nodes, 'finger');
-    // A line that only ends near a link cuts it for a finger, but not for a mouse.
+    // Require a real crossing of every link. A line that only ends near a link would cut it for a
+    // finger, but not for a mouse.
     const exact =
       marks.length === wanted.length &&
       wanted.every((cable) => crossings(line, cable).length % 2 === 1);

@@ -1,4 +1,10 @@
-/** Decides which cables the user's drawn line cuts. Only an odd number of crossings counts, so going back undoes a cut. */
+/**
+ * Decides which cables are cut by the line (stroke) that the user draws on the map.
+ *
+ * A cable is cut if the line crosses it an odd number of times, so drawing back undoes a cut. A
+ * line that only ends near a cable cuts it too. If the line forms a loop around a node, only that
+ * loop counts.
+ */
 import type { CableCurve } from './cable-curve.ts';
 import { nearestPlace, perMilleAt } from './cable-curve.ts';
 import { distance, insidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
@@ -10,19 +16,17 @@ export interface CableCutMark {
   readonly positionPerMille: number;
 }
 
-/**
- * Snap distances in pixels. The end of the user's cut line snaps to a link within `SNAP`, or to its own start within
- * `CLOSING`.
- */
+/** The end of the user's line snaps to a cable within this many pixels. */
 export const SNAP = { mouse: 12, finger: 22 } as const;
+/** The line counts as a closed loop if it ends within this many pixels of its start. */
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
-const END_AIR = 70;
+const END_MARGIN = 70;
 
 export type PointerKind = keyof typeof SNAP;
 
 const inner = (where: number): number =>
-  Math.round(Math.min(1000 - END_AIR, Math.max(END_AIR, where)));
+  Math.round(Math.min(1000 - END_MARGIN, Math.max(END_MARGIN, where)));
 
 /** Returns where the drawn `line` crosses a link, in drawing order, as positions along the link from 0 to 1000. */
 export const crossings = (line: readonly Point[], cable: CableCurve): number[] => {
@@ -41,7 +45,7 @@ export const crossings = (line: readonly Point[], cable: CableCurve): number[] =
       const at = lerpPoint(a, b, fraction);
       along.push({ positionPerMille: perMilleAt(cable, j, fraction), distance: distance(p, at) });
     }
-    along.sort((one, other) => one.distance - other.distance);
+    along.sort((first, second) => first.distance - second.distance);
     found.push(...along.map(({ positionPerMille }) => positionPerMille));
   }
   return found;
@@ -88,7 +92,7 @@ const snapped = (
   const ends = [line[0], line.at(-1)].filter((p): p is Point => p !== undefined);
   for (const end of ends) {
     const near = nearestPlace(cable, end);
-    const clearOfNodes = near.positionPerMille > END_AIR && near.positionPerMille < 1000 - END_AIR;
+    const clearOfNodes = near.positionPerMille > END_MARGIN && near.positionPerMille < 1000 - END_MARGIN;
     if (clearOfNodes && near.distance <= SNAP[pointer]) return near.positionPerMille;
   }
   return null;
@@ -116,8 +120,8 @@ export const strokeCuts = (
 };
 
 /**
- * Keeps a city in one piece when the user's line cuts all its links to other cities. Does so by removing from `marks`
- * the cuts on links between that city and its own racks.
+ * Keeps a city in one piece when the user's line cuts all its links to other cities. To do so, it
+ * removes from `marks` the cuts on links between that city and its own racks.
  */
 export const sparingRacks = (
   marks: readonly CableCutMark[],

@@ -21,7 +21,7 @@ export class SvgContext implements PaintContext {
   lineCap: CanvasLineCap = 'butt';
   lineJoin: CanvasLineJoin = 'miter';
   globalAlpha = 1;
-  /** Must have the form "<weight> <size>px <families>". */
+  /** The font, which must have the form "<weight> <size>px <families>". */
   font = '400 10px sans-serif';
   textAlign: CanvasTextAlign = 'start';
   textBaseline: CanvasTextBaseline = 'alphabetic';

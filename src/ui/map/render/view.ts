@@ -19,7 +19,7 @@ const ALMOST_WHOLE = 1.004;
 
 export const isWholeMap = (view: MapViewTransform): boolean => view.zoom === 1;
 
-const limited = ({ zoom, x, y }: MapViewTransform): MapViewTransform => {
+const clampView = ({ zoom, x, y }: MapViewTransform): MapViewTransform => {
   if (!(zoom > ALMOST_WHOLE)) return WHOLE;
   const within = (offset: number): number => Math.min(0, Math.max(1 - zoom, offset));
   return { zoom, x: within(x), y: within(y) };
@@ -36,7 +36,7 @@ export const moved = (
   factor: number,
 ): MapViewTransform => {
   const zoom = Math.min(CLOSEST, Math.max(1, view.zoom * factor));
-  const next = limited({
+  const next = clampView({
     zoom,
     x: to.x - (zoom / view.zoom) * (from.x - view.x),
     y: to.y - (zoom / view.zoom) * (from.y - view.y),

@@ -10,6 +10,7 @@ import type { MapLayout, Outline, SignBox, ViewportSize } from './layout.ts';
 import { isWholeMap } from './view.ts';
 import type { MapViewTransform } from './view.ts';
 
+/** Converts a point of the unzoomed layout to its position on screen under `view`. */
 export const seenAt = (
   view: MapViewTransform,
   { width, height }: ViewportSize,
@@ -21,14 +22,14 @@ export const seenAt = (
 
 const shifted = (rect: Rect, by: Point): Rect => ({ ...rect, x: rect.x + by.x, y: rect.y + by.y });
 
-const closerCable = (cable: CableCurve, k: number, seen: (p: Point) => Point): CableCurve => ({
+const zoomCable = (cable: CableCurve, k: number, seen: (p: Point) => Point): CableCurve => ({
   ...cable,
   points: cable.points.map(seen),
   cumulativeLengths: cable.cumulativeLengths.map((length) => length * k),
   length: cable.length * k,
 });
 
-const closerSign = (sign: SignBox, seen: (p: Point) => Point): SignBox => {
+const zoomSign = (sign: SignBox, seen: (p: Point) => Point): SignBox => {
   const [node, foot] = sign.connectorLine;
   const at = seen(node);
   const by = { x: at.x - node.x, y: at.y - node.y };
@@ -50,8 +51,8 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
   return {
     ...whole,
     nodes: Object.fromEntries(Object.entries(whole.nodes).map(([host, at]) => [host, seen(at)])),
-    cables: whole.cables.map((cable) => closerCable(cable, view.zoom, seen)),
-    signs: whole.signs.map((sign) => closerSign(sign, seen)),
+    cables: whole.cables.map((cable) => zoomCable(cable, view.zoom, seen)),
+    signs: whole.signs.map((sign) => zoomSign(sign, seen)),
     clients: whole.clients.map(({ client, anchor, pin }) => {
       const at = seen(anchor);
       return {
@@ -66,7 +67,10 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
   };
 };
 
-/** Moves labels that were placed in one view along with their subjects, while a gesture changes the view. */
+/**
+ * Moves labels that were placed for view `from` so that they follow their anchors in view `to`.
+ * This avoids placing the labels again on every frame of a zoom or pan.
+ */
 export const carriedLabels = (
   labels: Labels,
   size: ViewportSize,
@@ -89,8 +93,8 @@ export const carriedLabels = (
 const ACTION_ROOM = { x: 90, y: 30 };
 
 /**
- * Position for a button on a cable, in thousandths of its length: the visible point nearest the middle, preferably with
- * room for the button.
+ * Returns a position for a button on a cable, in thousandths of the cable's length. It is the
+ * visible point nearest the middle, preferably with room for the button.
  */
 export const shownPlace = (layout: MapLayout, cable: CableCurve): number => {
   if (layout.zoom === 1) return 500;

@@ -5,10 +5,17 @@ import { WHOLE } from '../render/view.ts';
 import type { Screen } from '../../kit/screen.ts';
 import { inOpening, promptOf } from '../../../app/player/guided.ts';
 
-/** True if the opening's current step should begin with the whole map in view. */
+/**
+ * Returns whether the current step of the opening (the guided introduction) should begin with the
+ * whole map in view.
+ */
 const needsWholeMap = (state: State): boolean =>
   promptOf(state) === 'cut' || (inOpening(state) && state.guided?.index === 0);
 
+/**
+ * Resets the map's zoom when the scenario changes, or when a guided step needs the whole map.
+ * Returns a function that unsubscribes.
+ */
 export function autoResetZoom(app: App, screen: StoreApi<Screen>): () => void {
   return app.store.subscribe((now, before) => {
     const otherPlaces =

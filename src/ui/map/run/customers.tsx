@@ -1,6 +1,7 @@
 /**
- * Shows the customers of each place in a block beside its sign. The blocks get their room from the same search as all
- * other labels, so they cover nothing. A press on a customer opens the diagram of its last request.
+ * Shows the customers (background clients) of each place in a block beside the place's label. The
+ * blocks are placed together with all other labels, so they cover nothing. Pressing a customer
+ * opens the diagram of its last request.
  */
 import { useMemo } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
@@ -42,7 +43,10 @@ function clientsByNode(
   return byNode;
 }
 
-/** The cells of a place are empty if the map has no room for its block. */
+/**
+ * Returns each place's customers and the cells in which they are drawn. A place has no cells if the
+ * map has no room for its block.
+ */
 function usePlaces(layout: MapLayout) {
   const scenario = useApp((state) => state.scenario);
   const moved = useApp(({ summary }) => JSON.stringify(summary.faults.moved));
@@ -71,8 +75,9 @@ function usePlaces(layout: MapLayout) {
 }
 
 /**
- * Returns a function that gives a customer's element its attributes. The element is a button that opens the diagram of
- * a request. In an embed or a secondary compared run, where no panel can open, it is a plain image.
+ * Returns a function that builds the props of a customer's element. The element is a button that
+ * opens the diagram of a request. In an embed or a secondary compared run, where no panel can open,
+ * it is a plain image.
  */
 function useExplaining() {
   const { app, mainApp = app } = useShell();
@@ -86,7 +91,7 @@ function useExplaining() {
       ...AS_BUTTON,
       'aria-disabled': requestId === undefined || undefined,
       onClick: explain,
-      // This keeps the map from also taking the press for a tap on a nearby cable.
+      // Stop the map from also treating the press as a tap on a nearby cable.
       onPointerUp: (event: PointerEvent) => event.preventDefault(),
       onKeyDown: (event: KeyboardEvent) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -97,7 +102,10 @@ function useExplaining() {
   };
 }
 
-/** A block may be narrower than a finger needs, so its button extends beyond it, but not beyond the map. */
+/**
+ * Returns the touch target for a block. A block may be too small for a finger, so the target
+ * extends beyond the block, but not beyond the map.
+ */
 function targetAround(block: Rect, map: Size): Rect {
   const width = Math.max(MIN_TARGET_PX, block.width);
   const height = Math.max(MIN_TARGET_PX, block.height);
@@ -110,11 +118,14 @@ function targetAround(block: Rect, map: Size): Rect {
   };
 }
 
-/** When a whole block is one button, pressing it explains one request. The outcomes are tried in this order. */
-const MOST_TELLING: readonly ClientOutcome[] = ['wrong', 'refused', 'unknown', 'agreed'];
+/**
+ * When a whole block is one button, pressing it opens the diagram of one customer's request. This
+ * is the order of preference among their outcomes.
+ */
+const OUTCOME_PRIORITY: readonly ClientOutcome[] = ['wrong', 'refused', 'unknown', 'agreed'];
 
-const mostTelling = (outcomes: readonly ClientOutcome[]): ClientOutcome | undefined =>
-  MOST_TELLING.find((outcome) => outcomes.includes(outcome)) ??
+const mostNotableOutcome = (outcomes: readonly ClientOutcome[]): ClientOutcome | undefined =>
+  OUTCOME_PRIORITY.find((outcome) => outcomes.includes(outcome)) ??
   outcomes.find((outcome) => outcome !== 'none');
 
 function countOutcomes(outcomes: readonly ClientOutcome[]) {
@@ -173,14 +184,14 @@ export function Customers({ layout, tagLayer }: TrafficProps) {
     place: string,
   ) => {
     const outcomes = clients.map(outcomeOf);
-    const telling = mostTelling(outcomes);
+    const notable = mostNotableOutcome(outcomes);
     const label = text.customers({ place, ...countOutcomes(outcomes) });
     if (!block) return <g {...AS_IMAGE} aria-label={label} />;
     return (
       <g
         className="map-customer"
         aria-label={label}
-        {...explaining(telling && lastOf(clients[outcomes.indexOf(telling)])?.id)}
+        {...explaining(notable && lastOf(clients[outcomes.indexOf(notable)])?.id)}
       >
         <rect {...targetAround(block, layout)} rx={4} />
         {hasFigures ? (
@@ -207,7 +218,8 @@ export function Customers({ layout, tagLayer }: TrafficProps) {
       {createPortal(
         places.map((place) => {
           const { node, clients, cells, hasFigures } = place;
-          // Figures that were shrunk to fit are too small to press singly.
+          // Make each figure its own button only if it is large enough to press. Figures may have
+          // been shrunk to fit.
           const areButtons = hasFigures && Math.round(cells[0]?.width ?? 0) >= MIN_TARGET_PX;
           const name = placeName(words, node);
           return (

@@ -7,10 +7,11 @@ import { count, rupees } from '../../text/format.ts';
 import { LONG_QUEUE } from '../components/map-crowd.tsx';
 import type { FlowWords } from '../../wording/flow-text.ts';
 
+/** A badge beside a replica's label on the map. */
 export interface DataTag {
   readonly id: string;
   readonly host: string;
-  /** The text as drawn; shorter than `full` on a small map. */
+  /** The text as drawn. On a small map it is shorter than `fullText`. */
   readonly text: string;
   readonly fullText: string;
   readonly tone: Tone;
@@ -50,7 +51,10 @@ function linkTags(
   });
 }
 
-/** True if the map is crowded, because it shows multi-step payments or several replicas share one label. */
+/**
+ * Returns whether the map is crowded, because it shows multi-step payments or several replicas
+ * share one label.
+ */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ replicas }) => replicas);
 
@@ -67,19 +71,26 @@ function queueTags(
   });
 }
 
+/** Returns the longest request queue among the hosts that a map label represents. */
 export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly number[]): number =>
   Math.max(
     ...hostsBehind(sign).map(({ host }) => queues[hosts.findIndex(({ id }) => id === host)] ?? 0),
   );
 
-/** The hosts that a map label stands for, narrowed to those running the displayed service if any do. */
+/**
+ * Returns the hosts that a map label represents. If some of them run the displayed service, only
+ * those are returned.
+ */
 function hostsBehind(sign: SignModel): readonly SignModel[] {
   const all = sign.replicas ?? [sign];
   const own = all.filter(({ isOtherService }) => !isOtherService);
   return own.length > 0 ? own : all;
 }
 
-/** Badges that count the requests rejected by full queues; red while rejections continue. */
+/**
+ * Builds badges that count the requests rejected by full queues. A badge is red while rejections
+ * continue.
+ */
 function refusalTags(
   { text }: FlowWords,
   { congestion }: RunSummary,
@@ -88,7 +99,7 @@ function refusalTags(
   return signs.flatMap((sign) => {
     const hosts = hostsBehind(sign).map(({ host }) => host);
     const refused = congestion?.queueRejections.filter(({ host }) => hosts.includes(host)) ?? [];
-    const total = refused.reduce((sum, one) => sum + one.count, 0);
+    const total = refused.reduce((sum, rejections) => sum + rejections.count, 0);
     const tone = refused.some(({ isRecent }) => isRecent) ? 'bad' : 'plain';
     return total > 0 ? [tag(`refused ${sign.host}`, sign.host, tone, text.map.refused(total))] : [];
   });
@@ -171,7 +182,10 @@ function sumTags(
   ];
 }
 
-/** The map's badges, most important first. A badge is dropped if no space is left for it. */
+/**
+ * Returns the map's badges, most important first. A badge is dropped later if no space is left for
+ * it.
+ */
 export function dataTags(
   flowContext: FlowWords,
   summary: RunSummary,
@@ -193,6 +207,6 @@ export function dataTags(
     ...others,
     ...sumTags(flowContext, summary, isSmall),
   ]
-    .filter((one) => one !== undefined)
-    .map((one) => (isSmall ? one : { ...one, text: one.fullText }));
+    .filter((badge) => badge !== undefined)
+    .map((badge) => (isSmall ? badge : { ...badge, text: badge.fullText }));
 }

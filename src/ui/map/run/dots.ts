@@ -6,7 +6,10 @@ import { MESSAGE_NAMES } from '../../text/message-names.ts';
 import type { FlightFrame, Frame } from '../../../app/state/app.ts';
 import { requestLabel } from '../../wording/phone-text.ts';
 
-/** At this playback speed and above, heartbeats and background traffic are too fast to follow, and are sampled. */
+/**
+ * From this playback speed upwards, heartbeats and background traffic are too fast to follow, so
+ * the map shows only a slowed-down sample of them.
+ */
 export const SAMPLED_FROM = 0.2;
 
 export const SHAPES = {

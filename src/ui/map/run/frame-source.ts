@@ -1,4 +1,10 @@
-/** Supplies a simulation frame to the map's canvas on each animation frame, reading the store without subscribing. */
+/**
+ * Supplies the messages and timeout rings to paint to the map's canvas on each animation frame. It
+ * reads the store without subscribing, so that frames cause no React renders.
+ *
+ * In slow motion, messages are drawn at their exact positions. At higher speeds they would be too
+ * fast to see, so a slowed-down sample of them (`MessageSample`) is drawn instead.
+ */
 import type { OperationRecord } from '../../../engine/internal.ts';
 import { userOperations } from '../../../app/run/recounts.ts';
 import type { App, FlightFrame } from '../../../app/state/app.ts';
@@ -18,12 +24,18 @@ const userOperationsById = (
 ): ReadonlyMap<number, OperationRecord> =>
   new Map(userOperations(operations).map((operation) => [operation.id, operation]));
 
-/** A paused run that moves on by more playing time than this was sought, not stepped. */
+/**
+ * If a paused run advances by more than this much playback time, that counts as a seek rather than
+ * a step.
+ */
 const SEEK_MS = 500;
 /** A playing run counts as moving for this long after its last frame. */
 const MOVING_MS = 100;
 
-/** A frame source reads the run's frame and the store. */
+/**
+ * Returns a subscribe function that fires whenever the run's frame or the store changes, which are
+ * the two inputs of a frame source.
+ */
 export const framesOf =
   (app: App): FollowFrames =>
   (listener) => {
@@ -32,15 +44,19 @@ export const framesOf =
   };
 
 /**
- * True if a message carries a write to another replica, or serves a request of the user's. Anti-entropy runs all the
- * time, but has writes to carry mainly after a repair.
+ * Returns whether a message is worth showing while protocol messages are hidden: it carries a write
+ * to another replica, or serves one of the user's requests. Anti-entropy messages count only after
+ * a repair, which is when they usually carry writes.
  */
-const matters = ({ messageClass, prominence }: FlightFrame, isAfterRepair: boolean): boolean =>
+const isWorthShowing = ({ messageClass, prominence }: FlightFrame, isAfterRepair: boolean): boolean =>
   messageClass === 'copy' ||
   (messageClass === 'repair' && isAfterRepair) ||
   (messageClass !== 'vote' && prominence !== 'background');
 
-/** With `hidesProtocol`, heartbeats, votes and election timeouts appear only during an election or in slow motion. */
+/**
+ * Creates the frame source for a run. With `hidesProtocol`, heartbeats, votes and election timeouts
+ * appear only during an election or in slow motion.
+ */
 export function createFrameSource(
   app: App,
   words: Messages,
@@ -64,9 +80,11 @@ export function createFrameSource(
     const { scenario, summary, speed, guided, playing, panel } = state;
     const { multiplier: playbackSpeed } = speed;
     const isSampled = playbackSpeed >= SAMPLED_FROM;
-    // Playing time, not wall time, so that the sample stands still with the run.
+    // Measure playback time rather than wall time, so that the sampled messages stop when the run
+    // does.
     const playedMs = Math.max(0, frame.time - last) / 1000 / playbackSpeed;
-    // A slow device gets fewer frames than it paints, so while the run moves, the sample follows the painter's clock.
+    // While the run is moving, advance the sample by the painter's clock instead. On a slow device
+    // the painter runs more often than the simulation delivers frames.
     if (playedMs > 0) movedAt = now ?? 0;
     const isSmooth = playing && now !== undefined && playedMs < SEEK_MS;
     const sampleMs = isSmooth && now - movedAt < MOVING_MS ? now - paintedAt : playedMs;
@@ -86,14 +104,15 @@ export function createFrameSource(
     const flights = frame.flights.filter(
       (flight) =>
         (!flight.isDropped || flight.droppedAt > repairedAt) &&
-        (!isCalm || matters(flight, summary.recentRepair !== undefined)),
+        (!isCalm || isWorthShowing(flight, summary.recentRepair !== undefined)),
     );
     if (summary.operations !== known) {
       known = summary.operations;
       operations = userOperationsById(known);
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, summary);
-    // The opening and the systems' stories have not explained the protocol.
+    // Hide protocol details during the opening (the guided introduction) and during systems' demos,
+    // which have not explained the protocol.
     const showsProtocol = !inOpening({ guided }) && demoIdOf({ guided }) === null;
     const isBusy = summary.flows !== undefined || summary.contributions !== undefined;
     const isInspected = panel !== null && panelOf(panel) === 'inspect';
@@ -106,9 +125,12 @@ export function createFrameSource(
     const sampled = isSampled
       ? sample.advance(sampleMs, { ...frame, flights }, scenario, summary, !playing)
       : [];
-    // Votes serve no request. While the sample moves, it shows them.
+    // Votes serve no request (`serves` is 0). Leave out their exact positions while the sample is
+    // moving, because the sample already shows them.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
-    // A paused demo is a picture to be read, or put on a slide. Only a panel beside it can explain frozen messages.
+    // Paint no messages while a lesson or demo is paused, so that the map can be read or put on a
+    // slide. The exception is when a panel is open beside the map, since it can explain the frozen
+    // messages.
     const isAtRest = inLesson({ guided })
       ? frame.time === guided?.stopAt
       : !playing && demoIdOf({ guided }) !== null;

@@ -1,4 +1,7 @@
-/** Chooses the legend's entries by what the map has drawn, whichever of its layers drew it. */
+/**
+ * Chooses the legend's entries by inspecting the map's DOM, so that the legend lists exactly the
+ * marks that some layer has drawn.
+ */
 import type { LegendMessages } from './text/en.ts';
 
 type Mark = keyof LegendMessages['marks'];
@@ -8,7 +11,10 @@ const tag = (kind: string): string => `.map-tag[data-tag~='${kind}']`;
 const LOSSES =
   ".map-cable-cut, .map-way-block, .map-storm, .map-lamp-cross, [data-strain~='lossy']";
 
-/** For each mark, the selector that finds it on the map. Messages are on a canvas, so their links stand for them. */
+/**
+ * For each mark, the CSS selector that finds it on the map. Messages are painted on a canvas, so
+ * their selectors match the cables and nodes instead.
+ */
 const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
   replicas: {
     sign: '.map-sign',
@@ -16,7 +22,8 @@ const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
     stale: '.map-dog-ear',
     lag: '.map-lag',
     leader: '[data-leader]',
-    // The rings are on a canvas, so Raft's badges stand for them.
+    // The timeout rings are painted on a canvas, so look for Raft's flags and vote counters
+    // instead.
     timeout: '.map-flag, .map-ballot',
     ballot: '.map-ballot',
     running: '.map-lamp-lit',
@@ -75,11 +82,11 @@ const ENTRIES = Object.entries(SELECTORS).map(
 export const marksOn = (map: Element): Mark[] =>
   ENTRIES.flatMap(([, marks]) => marks)
     .filter(([, selector]) =>
-      [...map.querySelectorAll(selector)].some((one) => !one.closest('.legend')),
+      [...map.querySelectorAll(selector)].some((element) => !element.closest('.legend')),
     )
     .map(([mark]) => mark);
 
-/** Sorts marks into the legend's groups, and leaves out the empty ones. */
+/** Sorts marks into the legend's groups, and leaves out empty groups. */
 export const grouped = (shown: readonly Mark[]): (readonly [Group, Mark[]])[] =>
   ENTRIES.map(
     ([group, marks]) =>

@@ -1,3 +1,8 @@
+/**
+ * Draws the small sample picture for each entry of the map's legend. It reuses the map's own
+ * components and painters, so that the samples always look like the real marks.
+ */
+
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { MUMBAI } from '../atlas/mumbai.ts';
@@ -41,7 +46,7 @@ const MESSAGES = ['request', 'copy', 'vote', 'answer', 'lost'] as const;
 type CableMark = (typeof CABLES | typeof MESSAGES)[number];
 
 const isOnCable = (mark: Mark): mark is CableMark =>
-  [...CABLES, ...MESSAGES].some((one) => one === mark);
+  [...CABLES, ...MESSAGES].some((candidate) => candidate === mark);
 
 const WIDTH = 84;
 const HEIGHT = 36;

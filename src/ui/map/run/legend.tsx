@@ -14,11 +14,14 @@ interface LegendProps {
   readonly onClose: () => void;
 }
 
-/** The marks seen on the map since the legend opened. None is removed, so that the list holds still while it is read. */
+/**
+ * Returns the marks that have appeared on the map since the legend opened. Marks are never removed,
+ * so that entries do not vanish while the user reads them.
+ */
 function useMarks(opener: LegendProps['opener']) {
   const [shown, setShown] = useState<ReturnType<typeof marksOn>>([]);
   useLayoutEffect(() => {
-    // Maps that stand side by side share one legend.
+    // Search the whole main area, because maps that are shown side by side share one legend.
     const maps = opener.current?.closest('.stage') ?? document.body;
     const update = (): void => {
       const now = marksOn(maps);
@@ -34,7 +37,10 @@ function useMarks(opener: LegendProps['opener']) {
   return shown;
 }
 
-/** The map's legend, in a non-modal dialog. Closes on Escape, or when the user presses or moves focus outside it. */
+/**
+ * Shows the map's legend in a non-modal dialog. It closes on Escape, or when the user presses or
+ * moves the focus outside it.
+ */
 export function Legend({ text, opener, onClose }: LegendProps) {
   const words = useMessages();
   const shown = useMarks(opener);

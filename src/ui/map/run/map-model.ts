@@ -1,3 +1,9 @@
+/**
+ * Builds the map's view model from the state of a run: the replicas' labels (signs), the cables,
+ * the clients' pins, the labels of a partition's sides and the vote counters. While a story (a
+ * lesson or demo) plays, `storyMap` is set, and the map leaves out what the story does not use.
+ */
+
 import { agreesOnBlocks } from '../../../engine/internal.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../app/state/app.ts';
@@ -48,7 +54,7 @@ export type MapState = Pick<
   readonly storyMap?: StoryMap | null;
   readonly isCompared?: boolean;
   readonly isElectionOnly?: boolean;
-  /** True if terms are drawn only during an election. A screen reader always gets them. */
+  /** True to show election terms only during an election. Screen readers always get them. */
   readonly hidesProtocol?: boolean;
 };
 
@@ -68,7 +74,8 @@ export function mapModel(
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
   const { storyMap } = state;
-  // Lessons teach the terms that a system's story avoids.
+  // Use simpler wording in a system's demo. Lessons keep the technical terms, because they teach
+  // them.
   const words =
     storyMap && !inLesson(state) ? storyWords(messages, waitsForQuorum(state)) : messages;
   // Show no value labels until the run has loaded: their values would be wrong.
@@ -111,8 +118,9 @@ export function mapModel(
         };
       })
       .filter(({ client }) => storyMap?.clients.includes(client) ?? !state.isElectionOnly),
-    // After a repair the labels count lost writes, which a system's story leaves to its table. Between cities they
-    // would only repeat the cities' names.
+    // In a story, omit the sides' labels where they would add nothing. After a repair they count
+    // lost writes, which a system's demo already shows in its table. On a map of cities they would
+    // only repeat the cities' names.
     sideLabels:
       storyMap &&
       ((groups.length < 2 && !inLesson(state)) ||
@@ -126,7 +134,8 @@ export function mapModel(
               isSilent: !isRevealed(state, 'refusals'),
               waits: waitsForQuorum(state),
             }).map((chip) =>
-              // After the name of a lone replica, "1/2" would look like its value.
+              // Omit the replica count in a demo, and for a side with a single replica, where "1/2"
+              // after the name would look like its value.
               storyMap && (!inLesson(state) || chip.hosts.length === 1)
                 ? { ...chip, shortCountText: '' }
                 : chip,
@@ -166,7 +175,10 @@ function fewEnough(
   return all.filter((sign) => (sign.replicas ?? [sign]).some(matters));
 }
 
-/** Without a quorum, a BFT replica keeps requests in its mempool instead of refusing them. */
+/**
+ * Returns whether replicas without a quorum make requests wait instead of refusing them. A BFT
+ * replica keeps them in its mempool.
+ */
 const waitsForQuorum = ({ scenario }: MapState): boolean =>
   agreesOnBlocks(focusOf(scenario).settings.mode);
 
@@ -182,7 +194,10 @@ const lampOf = (
   return refuses ? REFUSALS[refuses] : 'running';
 };
 
-/** Which requests a host's replica does not answer, the word for that, and whether its clients are left waiting. */
+/**
+ * Describes how a host's replica refuses requests: which requests it refuses, which word its label
+ * shows, and whether its clients are left waiting.
+ */
 function refusalAt(state: MapState, host: string, slot: number) {
   const { dynamo, raft } = focusOf(state.scenario).settings;
   const { readStatuses, refusedByHost, unansweredByHost } = state.summary;
@@ -206,7 +221,8 @@ function signs(
   offMapDistancesKm: SignedAtlas['offMapDistancesKm'] = {},
 ): SignModel[] {
   const { scenario, summary } = state;
-  // Omit the Raft term in the opening, in a system's story and beside another mode, which are not about terms.
+  // Omit the Raft term where it would distract: in the opening (the guided introduction), in a
+  // story, and when runs are compared.
   const hasTerms =
     !inOpening(state) && !state.storyMap && !state.isCompared && !state.isElectionOnly;
   const hidesTerm = state.hidesProtocol && summary.election === undefined;
@@ -243,7 +259,8 @@ function signs(
       !isDark &&
       isWallet(scenario) &&
       !waitsForQuorum(state);
-    // A minority's replicas stand for election again and again in vain, so only a narrated election is marked.
+    // Mark a candidate only in an election that the summary reports. Replicas on a minority side
+    // start elections again and again without ever winning.
     const isCandidate =
       !inOpening(state) &&
       !isLeader &&
@@ -288,7 +305,7 @@ function signs(
   });
 }
 
-/** A host that is alone at its site goes by the site's name. */
+/** Returns a host's full and short names. A host that is alone at its site uses the site's name. */
 function hostNames(
   words: Messages,
   { hosts }: MapState['scenario'],
@@ -326,7 +343,7 @@ function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][numbe
   };
 }
 
-/** The places with a client whose name no value label gives. */
+/** Returns the places that have a client but are not named by any replica's label. */
 function unnamedPlaces(
   words: Messages,
   { clients, hosts }: Scenario,
@@ -364,7 +381,8 @@ function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
 }
 
 const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
-  // A double vote makes the count false, and its tag needs the room.
+  // Hide the vote counters after a double vote, which makes the count wrong. The tag about the
+  // double vote also needs their space.
   (summary.doubleVote ? [] : (summary.ballots ?? [])).map(
     ({ host, votes: have, need, isPreVote }) => {
       const text = isPreVote ? words.map.preVotes : words.map.votes;
@@ -373,7 +391,7 @@ const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
     },
   );
 
-/** The sides of the partition that would result if the links in `cut` were cut. */
+/** Returns the sides of the partition that would result if the links in `cut` were cut. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
   return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, sideColour }) => ({
     name,

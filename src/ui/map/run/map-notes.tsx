@@ -32,7 +32,10 @@ function FaultsButton() {
   );
 }
 
-/** The legend, if it is open, and a function that opens or closes it. Closing it returns the focus to `opener`. */
+/**
+ * Manages the map's legend. Returns the legend's element if it is open, and a function that toggles
+ * it. Closing the legend returns the focus to `opener`.
+ */
 export function useLegend(opener: RefObject<HTMLElement | null>) {
   const { reportPanelLoadFailure } = useActions();
   const [isOpen, setOpen] = useState(false);

@@ -1,3 +1,9 @@
+/**
+ * Connects the map to the app. `LiveMap` selects the run's state from the store, builds the map's
+ * view model, and turns the user's gestures into actions. `MapStage`, which does the drawing, knows
+ * nothing of the store.
+ */
+
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { isDrawnTopology } from '../../wording/map-choice.ts';
 import { playgroundOf } from '../../../app/state/destinations.ts';
@@ -43,8 +49,9 @@ const loadPolicyChart = () => import('../../policy/policy-chart.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * True if the UI should chart which rule of a service's adaptive policy is active. Rules that force a failover or
- * change the voting members need no chart, because the map shows their effect.
+ * Returns whether to show a chart of which rule of a service's adaptive policy is active. Rules
+ * that force a failover or change the voting members need no chart, because the map shows their
+ * effect.
  */
 const hasPolicyChart = ({ summary, scenario }: State): boolean =>
   summary.policyChanges !== undefined &&
@@ -61,7 +68,10 @@ const hasTraffic = ({ scenario, summary }: State): boolean =>
 
 const isFreePlay = (state: State): boolean => !state.guided && playgroundOf(state) !== null;
 
-/** True if the user is looking at the protocol itself, in Inspect or through an injected bug. */
+/**
+ * Returns whether the user is studying the protocol itself, in the Inspect panel or through an
+ * injected bug.
+ */
 const isAboutProtocol = ({ panel, scenario }: State): boolean =>
   (panel !== null && panelOf(panel) === 'inspect') || enabledBugs(scenario).length > 0;
 
@@ -114,7 +124,7 @@ function useFittedAtlas(
   return useMemo(() => storyMap?.fitAtlas?.(atlas, scenario) ?? atlas, [storyMap, atlas, scenario]);
 }
 
-/** If `short` is true, labels are fewer and shorter. */
+/** Returns the memoised view model of the map. If `short` is true, labels are fewer and shorter. */
 function useMapModel(
   state: ReturnType<typeof useMapState>,
   replicas: ReturnType<typeof useReplicas>,
@@ -140,9 +150,12 @@ function PolicyChart() {
 }
 
 interface LiveMapProps {
-  /** Names the run when several are shown side by side. */
+  /** The run's name, if several runs are shown side by side. */
   readonly runName?: string;
-  /** Set for a figure's map, which has no tools, menus or zoom. What it returns replaces the usual properties. */
+  /**
+   * Set for the map of a figure (a small embedded run), which has no tools, menus or zoom. The
+   * props that this function returns override the map's usual props.
+   */
   readonly figure?: (
     usual: Required<Pick<MapStageProps, 'frameSource' | 'model'>>,
   ) => Partial<MapStageProps>;
@@ -268,7 +281,10 @@ function withFaults(
   };
 }
 
-/** The tooltip while the user draws a cut: the partition's sides, or else what is still left to cut. */
+/**
+ * Returns the tooltip text while the user draws a cut. It lists the sides of the resulting
+ * partition or, if there is no partition yet, says what is left to cut.
+ */
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,

@@ -14,7 +14,10 @@ import {
 import { Writes } from '../../writes/writes.tsx';
 import './mechanism-place.css';
 
-/** The view under any map but a system's or a lesson's, which have their own place for it. */
+/**
+ * Shows a diagram of the protocol or of the recent writes below the map. Systems and lessons do not
+ * use this, because their layouts have their own place for the diagram.
+ */
 export function MechanismPlace() {
   const { system } = useShell();
   const isWide = useBreakpoint('wide');
@@ -24,7 +27,8 @@ export function MechanismPlace() {
   const view = useApp((state) => {
     const isCompared = state.comparedRuns.length > 0;
     if (isCompared && !showsWrites(state)) return state.summary.blockTree && 'own';
-    // A stepped payment has a grid of its own, which shows what the replicas know and not what the client was told.
+    // Hide the writes while the user steps through a payment. That mode has its own grid, which
+    // shows what the replicas know rather than what the client was told.
     if (showsWrites(state))
       return state.showWrites && !isInTab && state.steppedPaymentAt === null && 'writes';
     return isPlainScenario(state) && !system && !inLesson(state) && hasOwnMechanism(state) && 'own';

@@ -1,6 +1,10 @@
 /**
- * At normal speed a message crosses its link within a frame or two. This keeps a sample of the run's messages, one for
- * each link and direction, and replays each one's hop slowly enough to follow.
+ * Shows a slowed-down sample of the run's messages. At normal speed a message crosses its link
+ * within a frame or two, which is too fast to see.
+ *
+ * Each link has two lanes, one per direction, and each lane holds at most one message. When a lane
+ * is free, it takes a message that is really in flight there, and replays its hop across the link
+ * over one to two seconds. So every message shown is real, but most messages are not shown.
  */
 import type { Scenario } from '../../../engine/internal.ts';
 import { RECEIVER_OFFSET } from '../render/fault-marks.ts';
@@ -10,16 +14,25 @@ import type { RunSummary } from '../../../app/state/state.ts';
 import { isPair } from '../../wording/host-pairs.ts';
 import { SHAPES } from './dots.ts';
 
-/** Playing time of a sampled message's hop, in ms. It varies by message, so that the links do not move in step. */
-const hopOf = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800);
-/** After a hop, the lane is kept this long for a write. Heartbeats would otherwise crowd the writes out. */
+/**
+ * Returns how long a sampled message takes to cross its link, in ms of playback time. The duration
+ * varies by message, so that the links do not animate in sync.
+ */
+const hopDurationMs = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800);
+/**
+ * After a hop, only a write may take the lane for this long. Otherwise heartbeats would crowd out
+ * the writes.
+ */
 const REST_MS = 700;
 
-/** How long a message has been on its hop in a still picture. In one direction, lost messages have reached their end. */
+/**
+ * Returns how far into its hop a message starts, in ms, when the sample is first filled while the
+ * run is paused. Lost messages that travel from end `a` start at the point where they are lost.
+ */
 const headStart = (flight: FlightFrame): number =>
   flight.isDropped && flight.direction === 1
-    ? hopOf(flight) + 1
-    : (flight.isDropped ? 0.7 : 0.45) * hopOf(flight);
+    ? hopDurationMs(flight) + 1
+    : (flight.isDropped ? 0.7 : 0.45) * hopDurationMs(flight);
 
 interface SampledMessage {
   readonly flight: FlightFrame;
@@ -33,8 +46,9 @@ const hostsBySlot = ({ services }: Scenario): string[] =>
 type Network = Pick<RunSummary, 'cutPositions' | 'faults'>;
 
 /**
- * Where on its link a message is lost: null if it is not, undefined if it should not be sampled. The engine drops a
- * blocked message at its receiver, but the map marks the block on a link, so the message is shown only up to that mark.
+ * Returns the position on its link at which a message is lost, null if it is not lost, or undefined
+ * if it should not be sampled. The engine drops a blocked message at its receiver, but the map
+ * marks the block on a link, so the message is shown only up to that mark.
  */
 function lossOf(
   flight: FlightFrame,
@@ -53,7 +67,10 @@ function lossOf(
   return flight.direction === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
 }
 
-/** A site forwards messages even while its replicas are down, but a hop from there would look as if they had sent it. */
+/**
+ * Returns whether a message leaves a site whose replicas are all down. Such a site still forwards
+ * messages, but showing the hop would suggest that its replicas had sent them.
+ */
 function leavesDownSite(
   { fibre, direction }: FlightFrame,
   { replicas }: Frame,
@@ -78,7 +95,10 @@ export class MessageSample {
     this.isBeforeFirstAdvance = true;
   }
 
-  /** Advances the sample by `ms` of playing time, and fills its empty lanes from `frame`. */
+  /**
+   * Advances the sample by `ms` of playback time, fills its free lanes from `frame`, and returns
+   * the messages to draw.
+   */
   advance(
     ms: number,
     frame: Frame,
@@ -89,24 +109,28 @@ export class MessageSample {
     const { sampleByLane } = this;
     const { fibres } = scenario;
     this.now += ms;
-    // A run that is opened or sought while paused shows its messages under way, not hidden under their senders.
+    // After opening or seeking a paused run, start the messages partway along their links.
+    // Otherwise they would be hidden under their senders.
     const isStill = this.isBeforeFirstAdvance && isPaused;
     this.isBeforeFirstAdvance = false;
     const crossesCut = ({ isDropped, fibre }: FlightFrame): boolean =>
       !isDropped && network.cutPositions[fibres[fibre]!.id] !== undefined;
     for (const flight of ms > 0 || isStill ? frame.flights : []) {
       if (!fibres[flight.fibre] || flight.prominence === 'hero' || crossesCut(flight)) continue;
-      // While paused, the other messages in flight are drawn where they are.
+      // While the run is paused, sample only lost and background messages. The others are drawn at
+      // their real positions.
       if (isStill && !flight.isDropped && flight.prominence !== 'background') continue;
       const lane = flight.direction * (flight.fibre + 1);
-      // Two messages under way would meet in the middle of a still picture's link.
+      // In a paused picture, show only one message in flight per link, because two would overlap in
+      // the middle.
       if (isStill && !flight.isDropped && sampleByLane.get(-lane)?.lostAt === null) continue;
       const held = sampleByLane.get(lane);
-      // A message that was sampled in flight may turn out to be lost.
+      // Update a message that is already in the lane, because it may since have turned out to be
+      // lost.
       const isHeld = held?.flight.id === flight.id;
       const isFree =
         !held ||
-        (flight.messageClass === 'copy' && this.now - ms - held.sampledAt > hopOf(held.flight));
+        (flight.messageClass === 'copy' && this.now - ms - held.sampledAt > hopDurationMs(held.flight));
       const lostAt = isHeld || isFree ? lossOf(flight, scenario, network) : undefined;
       if (lostAt !== undefined && (isHeld || !leavesDownSite(flight, frame, scenario)))
         sampleByLane.set(lane, {
@@ -120,12 +144,12 @@ export class MessageSample {
       const { id, direction } = flight;
       const age = this.now - sampledAt;
       const fibre = fibres[flight.fibre]?.id;
-      if (fibre === undefined || crossesCut(flight) || age > hopOf(flight) + REST_MS) {
+      if (fibre === undefined || crossesCut(flight) || age > hopDurationMs(flight) + REST_MS) {
         sampleByLane.delete(lane);
         continue;
       }
       const start = direction === 1 ? 0 : 1000;
-      const done = Math.min(1, age / hopOf(flight));
+      const done = Math.min(1, age / hopDurationMs(flight));
       if (done === 1 && dropPosition === null) continue;
       dots.push({
         id,

@@ -11,7 +11,9 @@ import type { State } from '../../../app/state/state.ts';
 const indexOf = ({ scenario }: State, client: string): number =>
   scenario.clients.findIndex(({ id }) => id === client);
 
-/** Draws a person whose phone the user holds in the same way as the other customers, in place of a pin. */
+/**
+ * Draws a client that the user controls as a figure, like the other customers, instead of as a pin.
+ */
 export function NamedCustomer({ client, at, radius }: PersonFigureProps) {
   const outcome = useApp((state) => {
     const index = indexOf(state, client);

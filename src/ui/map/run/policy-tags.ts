@@ -42,8 +42,9 @@ export function policyTags(
         .map(({ changes }) => changes.at(-1));
       const names = latest.map((change) => name(change?.rule ?? null));
       const levels = [...new Set(names)].filter(Boolean);
-      const countOf = (level: string) => names.filter((one) => one === level).length;
-      // A story gives each city one tag: the level of most of its replicas, in the story's words.
+      const countOf = (level: string) => names.filter((other) => other === level).length;
+      // In a story (a lesson or demo), show one tag per city: the level that most of its replicas
+      // use, in the story's own words.
       const shown = isStory
         ? levels.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, 1)
         : levels;

@@ -19,6 +19,7 @@ function gaugeOf(now: ReplicationRole): { readonly lag?: number } {
   return { lag: Math.min(1, share) };
 }
 
+/** Returns the lag gauge level, from 0 to 1, of each host that is behind. */
 export const lagsOf = (signs: readonly SignModel[]): Readonly<Record<string, number>> =>
   Object.fromEntries(
     signs.flatMap(({ host, status }) => (status?.lag ? [[host, status.lag]] : [])),
@@ -43,7 +44,10 @@ function briefOf(words: Words, now: ReplicationRole): string {
   return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag) }) : words.noPrimaryBrief;
 }
 
-/** Ranks the replicas that share a map label, to pick which one it describes: the primary, then the most lagging. */
+/**
+ * Ranks the replicas that share a map label, to pick which replica the label describes: the
+ * primary, or else the follower that lags most.
+ */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;
   return now.role === 'primary' ? Infinity : (now.lag?.time ?? Number.MAX_VALUE);
@@ -56,10 +60,10 @@ const spoken = (lines: readonly string[]): string =>
   lines.map((line) => line && `, ${line}`).join('');
 
 /** If more than this many replica labels show a status, the statuses are shortened to keep the map visible. */
-const MOST_IN_FULL = 4;
+const MAX_FULL_STATUSES = 4;
 
 export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
-  signs.filter(({ status }) => status).length <= MOST_IN_FULL
+  signs.filter(({ status }) => status).length <= MAX_FULL_STATUSES
     ? signs
     : signs.map(({ status, ...sign }) => ({
         ...sign,

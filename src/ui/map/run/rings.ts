@@ -1,4 +1,4 @@
-/** Chooses the election timeouts that the map draws. */
+/** Chooses which Raft election timeouts the map draws as rings around the replicas. */
 import type { Frame } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { RingModel } from '../render/map-model.ts';
@@ -6,7 +6,11 @@ import { SAMPLED_FROM } from './dots.ts';
 
 type RingState = Pick<State, 'scenario' | 'summary' | 'speed' | 'playing' | 'reducedMotion'>;
 
-/** At full speed heartbeats refill a ring many times a second, so only an overdue one is drawn, or an election's. */
+/**
+ * Returns the rings to draw. At full speed, heartbeats reset a timeout many times a second, so a
+ * ring is drawn only if it is overdue or an election is under way. In slow motion, all rings are
+ * drawn.
+ */
 export function ringsOf({ replicas }: Frame, state: RingState): RingModel[] {
   const { scenario, summary, speed, playing, reducedMotion } = state;
   const isSlow = speed.multiplier < SAMPLED_FROM;
@@ -14,7 +18,7 @@ export function ringsOf({ replicas }: Frame, state: RingState): RingModel[] {
   const showsAll =
     isSlow || (summary.election !== undefined && summary.election.phase !== 'elected');
   const hosts = Object.values(scenario.services).flatMap((service) => service.hosts);
-  // A learner's timer runs too, but it never stands for election.
+  // Draw rings only for voters. A learner's timer runs too, but a learner never starts an election.
   const isVoter = (host: string): boolean =>
     summary.groups.some(({ voterSets }) => voterSets.some((voters) => voters.includes(host)));
   return replicas.flatMap(({ timeoutLeft, isOverdue }, slot) => {

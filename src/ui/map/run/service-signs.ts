@@ -14,10 +14,13 @@ import type { FlowWords } from '../../wording/flow-text.ts';
 /** Placeholder text that gives a replica's compact map label a constant width. */
 const WIDEST_VALUE = '0'.repeat(7);
 
-/** True if the displayed service coordinates multi-step transactions and `host` is cut off from all its replicas. */
+/**
+ * Returns whether the displayed service coordinates multi-step transactions, and `host` is cut off
+ * from all its replicas.
+ */
 function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string): boolean {
   const { isFlow, settings } = focusOf(scenario);
-  const siteOf = (id: string): string => scenario.hosts.find((one) => one.id === id)!.site;
+  const siteOf = (id: string): string => scenario.hosts.find((candidate) => candidate.id === id)!.site;
   const links = scenario.fibres.map(({ id, a, b }) => ({ fibre: id, a, b }));
   const sites = [host, ...settings.hosts].map(siteOf);
   const [reached] = connectedComponents(sites, links, new Set(Object.keys(cutPositions)));
@@ -56,7 +59,9 @@ export function serviceSign(
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
   if (own.valueKind !== 'unfinished') {
-    // Its 0 would read as "sold out". A service that others call is in use without having clients.
+    // Show an unused shard as having no replica, because a value of 0 would read as "sold out".
+    // Skip this if services call each other, since a service can then be in use without having
+    // clients.
     if (own.value !== null && !summary.flows && isIdleShard(scenario, own.serviceId)) {
       const { noCopy } = words.map;
       return described(
@@ -102,6 +107,10 @@ export function serviceSign(
   return { ...small, ariaLabel: `${small.ariaLabel} (${name})` };
 }
 
+/**
+ * Adapts the labels of a partition's sides (chips) to the kind of service, or removes them where
+ * they would mislead.
+ */
 export function serviceChips(
   { text, scenario, words }: FlowWords,
   chips: readonly ChipModel[],

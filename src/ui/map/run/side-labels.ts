@@ -1,4 +1,7 @@
-/** What the map says about the sides of a partition: the colours of their value labels, and their own labels. */
+/**
+ * Builds what the map shows about the sides of a partition: the colours of the replicas' labels,
+ * and a label for each side.
+ */
 import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../text/en.ts';
 import { rupees } from '../../text/format.ts';
@@ -12,7 +15,7 @@ import { amountAsked } from '../../wording/phone-text.ts';
 import { sideTitle } from '../../wording/sides.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 
-/** True if the map shows a balance that clients read and pay from directly. */
+/** Returns whether the map shows a balance that clients read and pay from directly. */
 export function isWallet(scenario: Scenario): boolean {
   const { valueKind, isRegister, isFlow, isBehindFlows } = focusOf(scenario);
   return valueKind === 'rupees' && isRegister && !isFlow && !isBehindFlows;
@@ -24,7 +27,10 @@ const liveOn = (signs: readonly SignModel[], { hosts }: Group, { replicaHosts }:
       hosts.includes(host) && replicaHosts.includes(host) && statusLight !== 'crashed',
   );
 
-/** Gives each replica its side's colour while one side refuses or two sides differ, also just after the repair. */
+/**
+ * Colours each replica's label by its side of the partition. This happens only while a side refuses
+ * requests or two sides hold different values, including just after the repair.
+ */
 export function withSideColours(
   signs: readonly SignModel[],
   summary: RunSummary,
@@ -32,9 +38,10 @@ export function withSideColours(
   const sides = summary.recentRepair?.sides ?? summary.groups;
   if (sides.length < 2) return signs;
   const live = sides.map((side) => liveOn(signs, side, summary)).filter(({ length }) => length > 0);
-  // Sides differ if they share no value, so lag within a side changes nothing.
-  const differ = live.some((one) =>
-    live.some((other) => !one.some(({ value }) => other.some((sign) => sign.value === value))),
+  // Two sides count as different only if they have no value in common, so that replication lag
+  // within a side has no effect.
+  const differ = live.some((side) =>
+    live.some((other) => !side.some(({ value }) => other.some((sign) => sign.value === value))),
   );
   const isApart = summary.recentRepair
     ? differ && signs.some(({ stale }) => stale)
@@ -50,7 +57,10 @@ export function withSideColours(
 const widest = (...texts: readonly string[]): string =>
   texts.reduce((most, text) => (textWidth(text, 1) > textWidth(most, 1) ? text : most));
 
-/** The widest texts that a side's label has in any mode, so that one place serves them all. */
+/**
+ * Returns the widest texts that a side's label can have in any mode. Space is reserved for them, so
+ * that the label never has to move.
+ */
 function widestStatementOf({ map }: Messages, wallet: boolean): LabelVariants {
   const value = rupees(9000);
   return {
@@ -81,7 +91,8 @@ function statementOf(
   if (ability === 'none') return null;
   if (ability === 'cannot-decide' && waits) return map.mustWait;
   const brief = map.statementsBrief[ability];
-  // A primary serves without a quorum, which is why both sides of a split brain can.
+  // Do not mention a quorum for a primary, which serves requests without one. That is why both
+  // sides of a split brain can serve requests.
   const isPrimary = ability === 'can-decide' && votesOf(voterSets, hosts).total === 1;
   const text = { full: isPrimary ? brief : map.statements[ability], brief };
   const [first] = wallets;
@@ -112,7 +123,10 @@ function lossOf(
   };
 }
 
-/** A side with a replica out of action counts only those that are up, since only they make a quorum. */
+/**
+ * Returns the count texts for a side that has a replica down, or null if all its replicas are up.
+ * Only replicas that are up are counted, because only they can form a quorum.
+ */
 function upCountsOf({ map }: Messages, { voterSets, hosts }: Group, { downHosts }: RunSummary) {
   const up = votesOf(
     voterSets,
@@ -123,7 +137,10 @@ function upCountsOf({ map }: Messages, { voterSets, hosts }: Group, { downHosts 
     : null;
 }
 
-/** What a side's working replicas can do. `Group.ability` knows only of the cut. */
+/**
+ * Returns what a side's working replicas can actually do. `Group.ability` considers only the cut,
+ * and not crashes or other faults.
+ */
 function abilityOf(
   { ability, hosts }: Group,
   { downHosts, refusedByHost, unansweredByHost }: RunSummary,
@@ -147,7 +164,10 @@ function nameAndSize(words: Messages, scenario: Scenario, summary: RunSummary, g
   };
 }
 
-/** In free play a side's label is its name and its size: the column and the writes tell what happens there. */
+/**
+ * Builds the sides' labels for free play. They show only a name and a size, because the side column
+ * and the view of the writes explain what happens on each side.
+ */
 export function plainSideLabels(
   words: Messages,
   { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
@@ -169,8 +189,11 @@ export function plainSideLabels(
 }
 
 /**
- * The labels of the partition's sides in guided play, which also say what each can do. After a repair that lost writes, they say which. `isSilent` hides what would give
- * away a prediction; `waits` is true if replicas without a quorum wait instead of refusing.
+ * Builds the sides' labels for guided play, which also say what each side can do. After a repair
+ * that lost writes, they say which writes were lost.
+ *
+ * `isSilent` hides text that would give away the answer to a prediction. `waits` is true if
+ * replicas without a quorum make requests wait instead of refusing them.
  */
 export function sideLabels(
   words: Messages,
@@ -197,7 +220,8 @@ export function sideLabels(
     }));
   return summary.groups.map((group) => {
     const live = liveOn(signs, group, summary);
-    // The opening's story is about who answers, so its labels keep to that.
+    // Leave out balances during the opening (the guided introduction), which is only about which
+    // side answers.
     const wallets = wallet && !inOpening({ guided }) ? live : [];
     const side = { ...group, ability: abilityOf(group, summary) };
     return {

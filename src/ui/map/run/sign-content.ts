@@ -1,4 +1,4 @@
-/** What a replica's board shows below its name. */
+/** Builds the text that a replica's label on the map shows below its name. */
 import type { State } from '../../../app/state/state.ts';
 import type { Messages } from '../../text/en.ts';
 import { displayValueText, signText } from '../../kit/value-text.ts';
@@ -48,4 +48,5 @@ export function signContentOf(
   };
 }
 
+/** Returns the content of a label that shows an election term instead of a value. */
 export const termContent = (value: string) => ({ value, spokenValue: value, isDark: false });

@@ -1,9 +1,15 @@
-/** A story's map uses only the words that its captions explain, and leaves the details to the mechanism view. */
+/**
+ * Simplifies the map's labels while a story (a lesson or demo) plays. The map then uses only words
+ * that the story's captions explain, and leaves details to the diagram of the protocol.
+ */
 import type { Messages } from '../../text/en.ts';
 import type { StoryMap } from '../../kit/screen.ts';
 import type { SignModel } from '../render/map-model.ts';
 
-/** Says what a replica does with a request, without "quorum". `waits` is true if it holds requests instead of refusing. */
+/**
+ * Returns the messages with map texts that avoid the word "quorum". `waits` is true if replicas
+ * make requests wait instead of refusing them.
+ */
 export const storyWords = ({ map, ...words }: Messages, waits: boolean): Messages => ({
   ...words,
   map: {
@@ -13,7 +19,10 @@ export const storyWords = ({ map, ...words }: Messages, waits: boolean): Message
   },
 });
 
-/** Gives the leader's flag the story's name for it, or removes the flag if there is none. */
+/**
+ * Replaces the leader's title with the story's own word for it. If `name` is null, removes the flag
+ * and the title.
+ */
 export function withLeaderName(sign: SignModel, name: string | null): SignModel {
   const { leaderBadgeText, ...rest } = sign;
   if (leaderBadgeText === undefined || (name && !sign.isLeader)) return sign;
@@ -23,7 +32,10 @@ export function withLeaderName(sign: SignModel, name: string | null): SignModel 
     : { ...rest, ariaLabel, isLeader: false, isCandidate: false };
 }
 
-/** More labels of sides, or on a phone more values, would cover a story's small map. */
+/**
+ * The most labels of partition sides, and on a phone the most values, that a story's map shows.
+ * More would cover its small map.
+ */
 export const MAX_STORY_DETAILS = 3;
 
 /** Reduces a label to the place's name unless its value is part of the story. */
@@ -45,7 +57,8 @@ export function storySigns(
     const { status: _, ...rest } = sign;
     return {
       ...rest,
-      // No story explains this lamp, and its mechanism view says which requests are refused.
+      // Do not show the read-only status light. No story explains it, and the diagram of the
+      // protocol already shows which requests are refused.
       ...(sign.statusLight === 'read-only' && { statusLight: 'running' as const }),
       mayLead: leaderName !== null,
       detail: valued.includes(sign) && !isCrowded ? 'value' : 'name',

@@ -23,6 +23,10 @@ type Taps = Required<
   >
 >;
 
+/**
+ * Builds the map's callbacks for taps on replicas, cables and clients, and the menus that those
+ * taps open.
+ */
 export function tapsOn(props: {
   readonly app: App;
   readonly screen: StoreApi<Screen>;
@@ -39,7 +43,7 @@ export function tapsOn(props: {
   const free = !inOpening(props.state);
   const aimAt = (aim: Partial<FaultSelection>): void =>
     screen.setState((now) => ({ faultSelection: { ...now.faultSelection, ...aim } }));
-  const reach = (): void => {
+  const onInteract = (): void => {
     props.loadFaultLayers();
     // Dismiss the previous intervention's notice, which would cover the menu. Undo is still available in the bottom
     // bar.
@@ -74,18 +78,18 @@ export function tapsOn(props: {
         ? { ...first, secondaryActions, menuLabel: faultLayers!.clientMenuLabel(client) }
         : null;
     },
-    onPerson: () => reach(),
+    onPerson: () => onInteract(),
     onMoveClient: free
       ? (client, host) => {
           const there = hostAt(props.state, client, host);
           if (there === null) return;
-          reach();
+          onInteract();
           actions.intervene({ kind: 'move', client, host: there });
         }
       : undefined,
     onSign: (host) => {
       if (!free) return;
-      reach();
+      onInteract();
       // If the inspector or the faults panel is open, select the tapped replica in it.
       if (panel === 'inspector') actions.inspect(host);
       if (panel === 'break') aimAt({ section: 'copy', host });
@@ -104,7 +108,7 @@ export function tapsOn(props: {
     onCable: (fibre) => {
       if (asked.isAsked(fibre)) asked.mark(fibre);
       if (!free) return;
-      reach();
+      onInteract();
       if (panel === 'break') aimAt({ section: 'cable', fibre });
     },
   };

@@ -1,4 +1,7 @@
-/** The tags that traffic puts on the boards, most important first. */
+/**
+ * Builds the tags beside the replicas' labels that describe the traffic: consistency levels, queues
+ * and other badges. The most important tags come first.
+ */
 import { isVoted } from '../../../app/run/main-service.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { SystemText } from '../../../engine/internal.ts';
@@ -28,17 +31,19 @@ export function trafficTags(
 ): TagModel[] {
   const onBoard = ({ host, fullText, ...tag }: DataTag): TagModel => {
     const board = signs.find((sign) =>
-      [sign, ...(sign.replicas ?? [])].some((one) => one.host === host),
+      [sign, ...(sign.replicas ?? [])].some((member) => member.host === host),
     );
     const subject = board?.host ?? '';
     return { ...tag, on: 'board', subject, label: `${placeName(words, subject)}: ${fullText}` };
   };
-  // A story's captions tell of a failover; only consistency levels are tagged.
+  // In a story (a lesson or demo), show no policy tags for modes that elect a leader, because the
+  // captions describe the failover.
   const levels =
     isStory && isVoted(state.mode)
       ? []
       : policyTags(words, state, systemText, signs, isSmall, isStory);
-  // On a small, crowded map `dataTags` shows the long queues as text instead.
+  // Omit the queue gauges in a story, and on a small, crowded map, where `dataTags` shows long
+  // queues as text instead.
   const queued = isStory || (isSmall && isCrowded(state.scenario, signs)) ? [] : [...queues];
   const data = (flowContext ? dataTags(flowContext, state.summary, signs, isSmall) : []).filter(
     ({ text }) => !isStory || text === flowContext?.text.map.cutOff,

@@ -18,9 +18,12 @@ import { trafficTags } from './traffic-tags.ts';
 export { NamedCustomer } from './named-customer.tsx';
 
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
-const QUEUE_FROM = 2;
+const MIN_QUEUE_LENGTH = 2;
 
-/** Queue lengths to show, by host. To avoid flicker, an emptied queue stays visible unless its host crashes. */
+/**
+ * Returns the queue lengths to show, by host. To avoid flicker, an emptied queue stays visible
+ * unless its host crashes.
+ */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
@@ -29,7 +32,7 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const [formed, setFormed] = useState({ hosts, at: [] as readonly string[] });
   const before = formed.hosts === hosts ? formed.at : [];
   const now = [...lengths].filter(
-    ([host, length]) => length >= QUEUE_FROM || before.includes(host),
+    ([host, length]) => length >= MIN_QUEUE_LENGTH || before.includes(host),
   );
   if (now.length > before.length) setFormed({ hosts, at: now.map(([host]) => host) });
   const down = new Set(
@@ -46,7 +49,8 @@ export function MapTraffic(props: TrafficProps) {
   const scenario = useApp((state) => state.scenario);
   const summary = useApp((state) => state.summary);
   const isSmall = layout.kind === 'phone';
-  // In a story the counts are in the mechanism view and the table.
+  // A story (a lesson or demo) hides the customers, because its diagram and its table already show
+  // their counts.
   const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const queues = useQueues(signs);
   const blocks = useBlocks();

@@ -1,4 +1,7 @@
-/** Lets the opening's cut be made one cable at a time, by keyboard or by taps, as well as by a drag. */
+/**
+ * Handles the cut that the opening (the guided introduction) asks the user to make. Besides
+ * dragging across the cables, the user can select them one at a time, by keyboard or by tapping.
+ */
 import { useEffect } from 'react';
 import { promptOf } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
@@ -6,6 +9,7 @@ import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { placeName } from '../../text/names.ts';
 import type { CableModel, MapModel } from '../render/map-model.ts';
 
+/** Returns the cut that the user is being asked to make, if any. */
 export const askedCut = (state: Pick<State, 'guided' | 'scenario'>) =>
   promptOf(state) === 'cut' ? state.scenario.cuts[0] : undefined;
 
@@ -24,12 +28,12 @@ export function useAskedCut() {
   return {
     isAsked: (fibre: string): boolean => cut?.fibres.includes(fibre) === true,
     mark(fibre: string): void {
-      const others = marked.filter((one) => one !== fibre);
+      const others = marked.filter((other) => other !== fibre);
       const markedCables = others.length < marked.length ? others : [...marked, fibre];
       if (markedCables.length < cut!.fibres.length) screen.setState({ markedCables });
       else app.actions.cut(cut!.fibres, cut!.where);
     },
-    /** A drag completes what was marked. */
+    /** Cuts the cables that a drag crossed, together with any that were already selected. */
     cutWith: (fibres: readonly string[], where: readonly number[]): void =>
       app.actions.cut([...marked, ...fibres], [...marked.map(whereOn), ...where]),
     drawnOn: (model: MapModel): MapModel =>

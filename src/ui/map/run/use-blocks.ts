@@ -8,7 +8,10 @@ async function load(language: Language) {
   return { ...code, text };
 }
 
-/** Lazy-loads the code and text that draw a blockchain. Null until loaded, or if the displayed service has no blocks. */
+/**
+ * Lazy-loads the code and text that draw a blockchain. Returns null until they have loaded, or if
+ * the displayed service has no blocks.
+ */
 export function useBlocks() {
   const hasBlocks = useApp(({ summary }) => summary.blockTree !== undefined);
   const loaded = useLazy(hasBlocks ? load : null);

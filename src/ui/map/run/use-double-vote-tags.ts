@@ -4,7 +4,10 @@ import { useApp, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import type { TagModel } from '../render/map-model.ts';
 
-/** Marks a replica that has voted twice in one term, which only a bug allows. */
+/**
+ * Returns a tag for a replica that has voted twice in one term, which can only happen with an
+ * injected bug.
+ */
 export function useDoubleVoteTags(): TagModel[] {
   const words = useMessages();
   const vote = useApp(({ summary }) => summary.doubleVote);

@@ -14,7 +14,10 @@ export type LoadedFaultLayers = ReturnType<FaultKit['tools']['faultMapLayers']>;
 interface MapRole {
   /** True if several runs are shown side by side. Each map then labels the faults that only its run has. */
   readonly isSideBySide: boolean;
-  /** False in a figure, which has only its own controls. */
+  /**
+   * Whether the user can press messages on the map. False in a figure (a small embedded run), which
+   * has only its own controls.
+   */
   readonly offersMessages: boolean;
 }
 
@@ -30,7 +33,10 @@ const anyFault = ({
   messages !== undefined ||
   [fibres, hosts, moved].some((faults) => Object.keys(faults).length > 0);
 
-/** True if messages on the map can be pressed: the run is paused, or a user's request awaits its reply. */
+/**
+ * Returns whether messages on the map can be pressed. They can while the run is paused, or while a
+ * user's request awaits its reply.
+ */
 const isTouchable = ({ playing, summary }: Pick<State, 'summary' | 'playing'>): boolean =>
   playing
     ? summary.phones.some(({ lastOperation }) => lastOperation?.outcome === null)

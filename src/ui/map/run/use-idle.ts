@@ -6,9 +6,12 @@ import { useApp, useScreen } from '../../kit/context.ts';
 import { shownPhones } from '../../kit/screen.ts';
 
 /**
- * The playground's clients that have no phone on screen and have done nothing, and the places where only they live.
- * Undefined if the map must show everything, as it must to mark a fault between two hosts.
- * A story chooses its own clients and places, and collapses only racks.
+ * Returns the items that the map may hide: the playground's clients that have no phone on screen
+ * and have done nothing, and the places that have only such clients.
+ *
+ * Returns undefined if the map must show everything, for example to mark a fault between two hosts.
+ * For a story (a lesson or demo), which chooses its own clients and places, the lists are empty, so
+ * that only racks collapse.
  */
 export function useIdle({ places = [], clients: people }: MapModel): CollapsibleItems | undefined {
   const scenario = useApp((state) => state.scenario);

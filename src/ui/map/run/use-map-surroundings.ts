@@ -13,7 +13,10 @@ const OVERLAYS = '[data-map-overlay], .corner';
 
 const NOTHING: MapSurroundings = { isPhoneLayout: false, reservedAreas: [] };
 
-/** Measures the elements around the map, and repeats that on each resize and each step of the opening. */
+/**
+ * Measures the map and the page elements that overlay it. It measures again on each resize, and
+ * whenever `layoutStep` changes.
+ */
 export function useMapSurroundings(
   map: RefObject<HTMLElement | null>,
   layoutStep: string,

@@ -1,31 +1,60 @@
-/** The page's one live region. It waits for the run to settle, and then speaks what is new, all at once. */
+/**
+ * The page's only ARIA live region, through which screen readers learn what has changed.
+ *
+ * A running simulation changes the page many times a second, so separate live regions would talk
+ * over each other. Instead, components mark their text (see `ui/kit/announced.ts`), and the
+ * announcer checks the marked text whenever the DOM changes. It waits until new text has stopped
+ * changing and the run has settled, and then speaks all of it in one announcement.
+ *
+ * The response to a user's action comes quickly. Further announcements without a new action are
+ * separated by long pauses. Text that stays on the page is never spoken twice.
+ */
 import { isOnScreen, isUnattended, statementsOnPage } from './statements.ts';
 import type { Statement } from './statements.ts';
 import { watchPage } from './watch-page.ts';
 
+/** What the run is doing, which determines how long the announcer waits before it speaks. */
 export interface RunPace {
   /**
-   * `busy`: the screen does not show the run yet, as in a replay. `answering`: the user's request is under way.
-   * `unfolding`: a fault is too recent for its figures, or an election goes on. `narrating`: a script plays, and
-   * will stop by itself.
+   * The state of the run:
+   * - `busy`: the screen does not show the run yet, as during a replay.
+   * - `answering`: the user's request is still waiting for its reply.
+   * - `unfolding`: a fault is too recent to have been measured, or an election is under way.
+   * - `narrating`: a script is playing, and will stop by itself.
+   * - `settled`: there is nothing to wait for.
    */
   readonly phase: 'busy' | 'answering' | 'unfolding' | 'narrating' | 'settled';
-  /** Changes when a script moves on, which counts as an action. */
+  /**
+   * A number that changes when a script moves to its next step. The announcer treats that like a
+   * user's action.
+   */
   readonly step?: number | undefined;
 }
 
 const CHECK_EVERY_MS = 200;
-/** The response to an action waits for this much quiet, so that a second key press replaces it. */
+/**
+ * The response to a user's action is delayed by this long, so that a second key press can replace
+ * it.
+ */
 const RESPONSE_MS = 400;
-/** Other news must stand this long, which is longer than the tick of a counter. */
+/**
+ * Any other new text must stay unchanged for this long before it is spoken. This is longer than the
+ * update interval of a counter.
+ */
 const NEWS_MS = 1500;
-/** After an action, news waits this long for the user's request, and this long for the run to settle. */
-const MOST_WAIT_MS = { answering: 3000, unfolding: 10_000 };
-/** The least silence after the response to an action, and after each later announcement. */
+/**
+ * The longest time after an action that an announcement waits for the reply to the user's request
+ * (`answering`), and for the run to settle (`unfolding`).
+ */
+const MAX_WAIT_MS = { answering: 3000, unfolding: 10_000 };
+/**
+ * The minimum pauses after an announcement: first after the response to an action, and then after
+ * each later announcement.
+ */
 const PAUSES_MS = [2000, 12_000] as const;
 
 const ACTIONS = ['keydown', 'pointerup', 'click', 'input'];
-const ONLY_MOVES = new Set(['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'Insert', 'CapsLock']);
+const NON_ACTION_KEYS = new Set(['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'Insert', 'CapsLock']);
 
 const asSentence = (text: string): string => (/[.?!।…:)]$/.test(text) ? text : `${text}.`);
 
@@ -48,7 +77,10 @@ function speak(region: HTMLElement, news: readonly Statement[]): void {
   region.replaceChildren(sentence);
 }
 
-/** A modal dialog silences the page behind it. */
+/**
+ * Moves the live region into the topmost modal dialog, if there is one. Screen readers ignore the
+ * page behind a modal dialog.
+ */
 function followDialogs(region: HTMLElement): void {
   const isModal = (dialog: Element): boolean => dialog.matches(':modal');
   const home = [...document.querySelectorAll('dialog[open]')].findLast(isModal) ?? document.body;
@@ -57,10 +89,16 @@ function followDialogs(region: HTMLElement): void {
   home.append(region);
 }
 
-/** Starts the announcer, and returns the function that stops it. What the page says already is not announced. */
+/**
+ * Starts the announcer, and returns a function that stops it. Text that is already on the page is
+ * not announced.
+ */
 export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled' })): () => void {
   const region = createRegion();
-  /** The topics on the page: when each appeared, or `spoken`. */
+  /**
+   * For each topic on the page, the time at which it appeared, or 'spoken' once it has been
+   * announced.
+   */
   let known = new Map<string, number | 'spoken'>(
     statementsOnPage().map(({ topic }) => [topic, 'spoken']),
   );
@@ -72,7 +110,10 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
 
   const noteAction = (): void => void ([actedAt, spokenSinceAction] = [performance.now(), 0]);
 
-  /** Returns the statements that have not been spoken, each with the time for which it has stood. */
+  /**
+   * Returns the statements that have not been spoken yet, each with how long it has been on the
+   * page.
+   */
   function readNews(now: number) {
     const statements = statementsOnPage();
     known = new Map(
@@ -81,26 +122,27 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
         isUnattended(statement) ? 'spoken' : (known.get(statement.topic) ?? now),
       ]),
     );
-    // A screen reader can come upon the region later, so it must not hold what is no longer so.
+    // Clear the region once its text is no longer true, because a screen reader's user can still
+    // navigate to it later.
     if (now - spokenAt > PAUSES_MS[0] && lastSpoken.some(({ topic }) => !known.has(topic))) {
       region.replaceChildren();
       lastSpoken = [];
     }
-    // Asking whether an element is on screen may lay out the page, so it is asked last.
+    // Check visibility last, because that check may force a layout of the page.
     const news = statements.flatMap((statement) => {
       const since = known.get(statement.topic)!;
       return since === 'spoken' || !isOnScreen(statement) ? [] : { statement, age: now - since };
     });
-    return [...new Map(news.map((one) => [one.statement.topic, one])).values()];
+    return [...new Map(news.map((item) => [item.statement.topic, item])).values()];
   }
 
   function mustWait(phase: RunPace['phase'], now: number): boolean {
     const sinceAction = now - actedAt;
     if (sinceAction < RESPONSE_MS) return true;
-    if (spokenSinceAction === 0) return phase === 'answering' && sinceAction < MOST_WAIT_MS[phase];
+    if (spokenSinceAction === 0) return phase === 'answering' && sinceAction < MAX_WAIT_MS[phase];
     if (phase === 'narrating') return true;
     if (now - spokenAt < PAUSES_MS[spokenSinceAction === 1 ? 0 : 1]) return true;
-    return phase !== 'settled' && sinceAction < MOST_WAIT_MS.unfolding;
+    return phase !== 'settled' && sinceAction < MAX_WAIT_MS.unfolding;
   }
 
   function check(): void {
@@ -117,10 +159,11 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     if (news.length === 0) return;
     watch.again();
     if (mustWait(pace.phase, now)) return;
-    const isResponse = spokenSinceAction === 0 && now - actedAt < MOST_WAIT_MS.answering + NEWS_MS;
+    const isResponse = spokenSinceAction === 0 && now - actedAt < MAX_WAIT_MS.answering + NEWS_MS;
     const leastAge = isResponse ? RESPONSE_MS : NEWS_MS;
     const steady = news.filter(({ age }) => age >= leastAge);
-    // What is about to hold still belongs in the same announcement, but a running counter must not hold it up.
+    // Wait for text that is still changing, so that it joins the same announcement. But limit the
+    // wait, because a running counter never stops changing.
     const isComplete =
       steady.length === news.length || steady.some(({ age }) => age >= leastAge + NEWS_MS);
     if (!isComplete) return;
@@ -133,7 +176,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
 
   const watch = watchPage(CHECK_EVERY_MS, check);
   const onAction = (event: Event): void => {
-    if (!(event instanceof KeyboardEvent && ONLY_MOVES.has(event.key))) noteAction();
+    if (!(event instanceof KeyboardEvent && NON_ACTION_KEYS.has(event.key))) noteAction();
   };
   for (const type of ACTIONS) document.addEventListener(type, onAction, true);
   followDialogs(region);

@@ -1,4 +1,7 @@
-/** Everything that serves the keyboard and screen readers. It loads after the first frame. */
+/**
+ * Starts the keyboard shortcuts, the focus management and the screen reader announcer. This module
+ * is loaded after the first frame.
+ */
 import type { ShellContext } from '../../kit/context.ts';
 import { attachKeys } from '../keys/attach-keys.ts';
 import { watchPointerFocus } from '../keys/pointer-focus.ts';

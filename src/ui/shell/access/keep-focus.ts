@@ -1,11 +1,22 @@
-/** When the focused control is removed, hidden or disabled, moves the focus to what follows from it. */
+/**
+ * Moves the keyboard focus to a sensible place when the focused control is removed, hidden or
+ * disabled. Otherwise the browser would reset the focus to the start of the page.
+ *
+ * Whenever a control gets the focus, its ancestors and the page's Tab stops are recorded. If the
+ * control later disappears, the focus goes to the first of these that exists: a control marked with
+ * `TAKES_FOCUS`, a neighbouring control, or a container, where the focus is parked until a marked
+ * control appears.
+ */
 import { BY_CLICKER, canHoldFocus } from '../../kit/focus.ts';
 import type { PointerFocus } from '../keys/pointer-focus.ts';
 import { watchPage } from './watch-page.ts';
 
 type Focusable = HTMLElement | SVGElement;
 
-/** A component that moves the focus itself has done so by then. */
+/**
+ * The delay before checking the focus. It gives a component that moves the focus itself time to do
+ * so.
+ */
 const CHECK_EVERY_MS = 80;
 const TAB_STOPS =
   ':is(a[href], button, input:not([type=radio]), :checked, select, textarea, summary, [tabindex]):not(option, [tabindex="-1"])';
@@ -15,23 +26,26 @@ const all = (selector: string, within: ParentNode = document): Element[] => [
   ...within.querySelectorAll(selector),
 ];
 
-/** The focused control, and the page as it was when the control took the focus. */
-interface Place {
+/** The focused control, and a snapshot of the page from when the control got the focus. */
+interface FocusSnapshot {
   readonly control: Element;
   readonly ancestors: readonly Element[];
   readonly stops: readonly Element[];
   readonly asked: readonly Element[];
 }
 
-function placeOf(control: Element): Place {
+function placeOf(control: Element): FocusSnapshot {
   const ancestors = [];
   for (let at = control.parentElement; at && !at.matches('main, #root'); at = at.parentElement)
     ancestors.push(at);
   return { control, ancestors, stops: all(TAB_STOPS), asked: all(ASKED).filter(canHoldFocus) };
 }
 
-/** Within the closest part of the page that is left: a control that is new, or else the next, or else the previous. */
-function neighbourOf({ control, ancestors, stops }: Place): Focusable | undefined {
+/**
+ * Finds a replacement for a control that has disappeared. It searches the control's ancestors from
+ * the inside out, and prefers a new control, then the next control, and then the previous control.
+ */
+function neighbourOf({ control, ancestors, stops }: FocusSnapshot): Focusable | undefined {
   const earlier = new Set(stops);
   const index = stops.indexOf(control);
   const around = [...stops.slice(index + 1), ...stops.slice(0, Math.max(0, index)).toReversed()];
@@ -43,8 +57,11 @@ function neighbourOf({ control, ancestors, stops }: Place): Focusable | undefine
     .find(canHoldFocus);
 }
 
-/** Lets the result, the topmost dialog or the main area hold the focus, until a control takes it. */
-function waitingPlace({ ancestors }: Place, results: readonly Element[]): Focusable | undefined {
+/**
+ * Returns a container in which to park the focus until a control takes it: a marked result, the
+ * enclosing dialog or the main area. The container is made focusable until it loses the focus.
+ */
+function waitingPlace({ ancestors }: FocusSnapshot, results: readonly Element[]): Focusable | undefined {
   const own = ancestors.filter((part) => part.matches('dialog[open]'));
   const part = [...results, ...own, ...all('main'), ...all('dialog[open]')].find(canHoldFocus);
   if (!part) return undefined;
@@ -52,7 +69,7 @@ function waitingPlace({ ancestors }: Place, results: readonly Element[]): Focusa
   for (const name of added) part.setAttribute(name, name === 'tabindex' ? '-1' : '');
   const listener = new AbortController();
   const release = (): void => {
-    // The window's loss of the focus is a blur too.
+    // Ignore the blur event that fires when the whole window loses the focus.
     if (document.activeElement === part) return;
     listener.abort();
     for (const name of added) part.removeAttribute(name);
@@ -61,19 +78,24 @@ function waitingPlace({ ancestors }: Place, results: readonly Element[]): Focusa
   return part;
 }
 
-/** Components focus without scrolling where their layout has room. At a high zoom it has none. */
+/**
+ * Scrolls a newly focused control into view. Components often focus with `preventScroll`, assuming
+ * that their layout fits the window, but at a high zoom it does not.
+ */
 function bringIntoView(control: Element): void {
   const { top, bottom } = control.getBoundingClientRect();
   if (bottom <= 0 || top >= innerHeight) control.scrollIntoView?.({ block: 'nearest' });
 }
 
+/** Starts watching the focus, and returns a function that stops it. */
 export function keepFocus(pointer: PointerFocus): () => void {
-  let place: Place | null = null;
+  let place: FocusSnapshot | null = null;
   let isByPointer = false;
   let isNew = false;
 
   function check(): void {
-    // In a frame, the focus may be with the page around it.
+    // Do nothing unless this document has the focus. In an iframe, the focus may be in the
+    // embedding page.
     if (!place || !document.hasFocus()) return;
     const { control, asked } = place;
     const isGone = !canHoldFocus(control);
@@ -88,12 +110,14 @@ export function keepFocus(pointer: PointerFocus): () => void {
     const isSpent = control.matches('[data-focus-waits]') || (wasAsked && !control.matches(ASKED));
     if (!isGone && !isSpent) return;
     const isPressed = isByPointer || document.documentElement.hasAttribute(BY_CLICKER);
-    // After a press, arrow keys are a clicker's, so they must not land in a map or a group of radio buttons.
+    // After a pointer press or a presentation remote's key, move the focus only to a button. A map
+    // or a radio group would swallow the arrow keys that the remote sends.
     const wanted = all(isPressed ? `button${ASKED}` : ASKED).filter(canHoldFocus);
     const hasResult = !isPressed && control.matches('[data-leads-to-result]');
-    // The neighbour of a step's control is Pause, which a second Enter would press.
+    // Do not move from a guided step's control to its neighbour. That neighbour is the Pause
+    // button, which a second Enter would press.
     const next =
-      (wasAsked ? wanted[0] : wanted.find((one) => !asked.includes(one))) ??
+      (wasAsked ? wanted[0] : wanted.find((candidate) => !asked.includes(candidate))) ??
       (isGone && !wasAsked && !isPressed && !hasResult ? neighbourOf(place) : undefined) ??
       (isGone ? waitingPlace(place, hasResult ? all('[data-focus-result]') : []) : undefined);
     if (!next) return;
@@ -114,7 +138,7 @@ export function keepFocus(pointer: PointerFocus): () => void {
   };
   document.addEventListener('focusin', notePlace, options);
   document.addEventListener('focusout', watch.again, options);
-  // A smaller window, or a larger font, hides controls too.
+  // Check again on resize, because a smaller window or a larger font can hide controls too.
   addEventListener('resize', watch.again, options);
   notePlace();
   return () => {

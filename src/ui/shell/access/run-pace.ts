@@ -15,8 +15,10 @@ function phaseOf(state: State): RunPace['phase'] {
   return summary.election || !hasFiguresYet(state) ? 'unfolding' : 'settled';
 }
 
+/** Returns what the run is doing, so that the screen reader announcer knows how long to wait. */
 export const paceOf = (state: State): RunPace => ({
   phase: phaseOf(state),
-  // The opening's captions follow each other faster than they can be spoken, so only its stops count as steps.
+  // In the opening (the guided introduction), count only the steps that wait for the user. Its
+  // other captions change faster than they can be spoken.
   step: inOpening(state) && promptOf(state) === null ? undefined : state.guided?.stepGeneration,
 });

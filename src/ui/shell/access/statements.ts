@@ -1,9 +1,10 @@
-/** Reads the text that components have marked through `ui/kit/announced.ts`. */
+/** Collects the text that components have marked for screen readers with `ui/kit/announced.ts`. */
 import { ANNOUNCED_ORDER } from '../../kit/announced.ts';
 import { isShown } from '../../kit/focus.ts';
 
+/** One paragraph of text that is marked to be announced. */
 export interface Statement {
-  /** Two statements with the same topic are the same news. */
+  /** Identifies the statement. Statements with the same topic are announced only once. */
   readonly topic: string;
   readonly text: string;
   readonly language: string;
@@ -23,11 +24,17 @@ function textOf(node: Node): string {
   return node.matches('td, th, small, button') ? ` ${text} ` : text;
 }
 
-/** Unlike `isShown`, this holds for `display: contents`, and behind a page. */
+/**
+ * Returns whether an element is rendered. Unlike `isShown`, this is also true for an element with
+ * `display: contents`, and for an element whose ancestor is hidden behind a full page.
+ */
 const isDrawn = (element: Element): boolean =>
   !element.hasAttribute('hidden') && getComputedStyle(element).display !== 'none';
 
-/** Each paragraph is a statement of its own, so that one which stays is not repeated with the next. */
+/**
+ * Splits an element's text into one statement per paragraph, so that an unchanged paragraph is not
+ * repeated when another paragraph changes.
+ */
 function statementsIn(element: HTMLElement): Statement[] {
   const { announced, announcedTopic } = element.dataset;
   const language = element.closest('[lang]')?.getAttribute('lang') ?? '';
@@ -46,7 +53,7 @@ function statementsIn(element: HTMLElement): Statement[] {
 const rankOf = ({ dataset }: HTMLElement): number =>
   ANNOUNCED_ORDER.findIndex((order) => order === (dataset['announcedOrder'] ?? 'caption'));
 
-/** In the order in which they are spoken. */
+/** Returns all marked statements on the page, in the order in which they should be spoken. */
 export const statementsOnPage = (): Statement[] =>
   [...document.querySelectorAll<HTMLElement>('[data-announced]')]
     .toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -54,6 +61,9 @@ export const statementsOnPage = (): Statement[] =>
 
 export const isOnScreen = ({ element }: Statement): boolean => isShown(element);
 
-/** A figure among prose plays when it is scrolled to, and must not interrupt the reading. */
+/**
+ * Returns whether a statement is in an essay's figure that does not have the focus. Such a figure
+ * starts playing when it is scrolled into view, and must not interrupt the reading.
+ */
 export const isUnattended = ({ element }: Statement): boolean =>
   element.closest('.essay figure')?.contains(document.activeElement) === false;

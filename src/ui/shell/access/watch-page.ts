@@ -12,12 +12,15 @@ const ATTRIBUTES = [
 ];
 
 export interface PageWatch {
-  /** Asks for one more call, although the page may not change. */
+  /** Schedules another check, even if the page does not change. */
   readonly again: () => void;
   readonly stop: () => void;
 }
 
-/** Calls `check` after the page has changed, at most once in `intervalMs`. A page at rest costs nothing. */
+/**
+ * Calls `check` after the DOM has changed, at most once per `intervalMs`. No timer runs while the
+ * page is unchanged.
+ */
 export function watchPage(intervalMs: number, check: () => void): PageWatch {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const again = (): void => {

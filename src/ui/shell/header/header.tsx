@@ -16,7 +16,8 @@ export function Header() {
   const embedded = useApp((state) => state.embedded);
   const isPresenterView = useScreen((state) => state.isPresenterView);
   useTitle();
-  // No visible header when embedded (the host page has navigation) or in presenter view (needs the height).
+  // Show no visible header in an embed, whose host page has its own navigation, or in presenter
+  // view, which needs the height.
   if (embedded || isPresenterView)
     return (
       <header className="sr-only">
@@ -44,7 +45,10 @@ export function Header() {
   );
 }
 
-/** Enters presenter view from the playground. A phone's header has no room for it. */
+/**
+ * Renders the button that enters presenter view from the playground. It is hidden on phones, whose
+ * header has no room for it.
+ */
 function PresentButton() {
   const shell = useShell();
   const isPlayground = useApp((state) => !state.page && playgroundOf(state) !== null);

@@ -7,7 +7,10 @@ import type { Screen } from '../../kit/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 
-/** True once a run is shown. Until then, a key press would act on a placeholder that is about to be replaced. */
+/**
+ * Returns whether a run is shown. Until then, a key press would act on a placeholder that is about
+ * to be replaced.
+ */
 const hasRun = ({ summary, seekStatus }: State): boolean =>
   summary.traceHash !== '' && seekStatus === null;
 
@@ -85,7 +88,8 @@ function handleKey(
     return true;
   }
   if (!shortcutsActive(app, target)) return false;
-  // On a page, no key may change the run that waits out of sight.
+  // While a full page is open, allow only the keys that open panels, so that no key changes the run
+  // hidden behind the page.
   if (page !== null && !isPanelKey(event.key)) return false;
   // If a control has keyboard focus, Space must activate that control, so do not treat it as a shortcut.
   if (event.key === ' ' && own('button, a, input, summary, [role=button]')) return false;

@@ -3,9 +3,13 @@ const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]:not
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
+/** Tracks which controls got the focus from a click or tap rather than from the keyboard. */
 export interface PointerFocus {
   readonly wasFocusedByPointer: (target: Element | null) => boolean;
-  /** For a control that takes the focus from one that was clicked. */
+  /**
+   * Marks a control as focused by pointer. Use it when the control inherits the focus from a
+   * clicked control.
+   */
   readonly add: (control: Element) => void;
   readonly stop: () => void;
 }

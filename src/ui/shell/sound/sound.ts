@@ -1,4 +1,7 @@
-/** Three sounds synthesized with Web Audio, each under 200 ms. Off by default. */
+/**
+ * Synthesizes the app's three sound effects with Web Audio. Each is shorter than 200 ms. Sound is
+ * off by default.
+ */
 
 let context: AudioContext | null = null;
 
@@ -74,5 +77,5 @@ const SOUNDS: Readonly<Record<Sound, readonly Tone[]>> = {
 
 export function play(sound: Sound): void {
   const audio = output();
-  if (audio) for (const each of SOUNDS[sound]) tone(audio, each);
+  if (audio) for (const part of SOUNDS[sound]) tone(audio, part);
 }
