@@ -111,7 +111,8 @@ const MUMBAI_SLOWDOWN = 25;
  */
 export function cableSlowdownOf({ fibres }: Scenario): number | null {
   const isSlowed = fibres.some(
-    (fibre) => drawnRoute(fibre) && 'min' in fibre.latency && fibre.latency.min >= MIN_SLOWED_LATENCY,
+    (fibre) =>
+      drawnRoute(fibre) && 'min' in fibre.latency && fibre.latency.min >= MIN_SLOWED_LATENCY,
   );
   return isSlowed ? MUMBAI_SLOWDOWN : null;
 }

@@ -1,4 +1,7 @@
-/** The text in a client's panel that gives the result of its last operation. It says only what the client can know. */
+/**
+ * Builds the text in a client's panel that gives the result of its last operation. The text says
+ * only what the client can know.
+ */
 import { SECOND, isServed } from '../../engine/internal.ts';
 import type {
   Change,
@@ -25,14 +28,20 @@ export interface PhoneResultText {
 export const amountIn = (change: Change | Replacement): number =>
   change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
 
-/** Whether the UI calls a change "pay" or "add". Custom operations with a positive amount are payments. */
+/**
+ * Returns whether the UI calls a change "pay" or "add". Custom operations with a positive amount
+ * are payments.
+ */
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
 export const writeVerb = ({ op }: Pick<OperationRecord, 'op'>): 'pay' | 'add' | 'write' =>
   op.f === 'update' ? changeVerb(op.change) : 'write';
 
-/** The messages for the data that a request is about, which need not be the data on display. */
+/**
+ * Returns the translated text for the kind of data that a request acts on, which may differ from
+ * the data on display.
+ */
 export const wordsOf = (words: Messages, request: Pick<OperationRecord, 'service' | 'op'>) =>
   words.about?.(request) ?? words;
 
@@ -45,7 +54,7 @@ export function amountAsked({ op }: Pick<OperationRecord, 'op'>): number {
   return op.f === 'read' ? 0 : (op.data ?? 0);
 }
 
-/** A request's label on the map. */
+/** Returns the text that labels a request on the map. */
 export function requestLabel(words: Messages, request: OperationRecord): string {
   const { map } = wordsOf(words, request);
   return request.op.f === 'read' ? map.check : map.request({ amount: amountAsked(request) });
@@ -66,7 +75,10 @@ const REFUSALS: readonly OperationRecord['why'][] = [
   'overload',
 ];
 
-/** True if a replica explicitly refused the request, as opposed to a timeout or a crashed host. */
+/**
+ * Returns whether a replica explicitly refused the request, as opposed to a timeout or a crashed
+ * host.
+ */
 const refused = ({ why }: OperationRecord): boolean => REFUSALS.includes(why);
 
 function failureText({ outcome: text }: Messages, { op, why }: OperationRecord): string {
@@ -112,7 +124,8 @@ export function ticketText(
     detail,
     refusedBy,
   });
-  // A flow's key holds its payments, and no balance.
+  // Use the flow's own wording for a multi-step payment, because its key holds payments rather than
+  // a balance.
   if (words.flowReply && isServed(operation))
     return { ...ticket('checked', '', ''), ...words.flowReply(operation) };
   switch (operation.outcome) {
@@ -150,14 +163,15 @@ export function ticketText(
         refused(operation) ? refusal(words, host) : null,
       );
     case 'unknown':
-      // Payment apps call a payment that timed out Pending, since it may still take effect.
+      // Show a payment that timed out as Pending, as payment apps do, because it may still take
+      // effect.
       return pays
         ? ticket('pending', text.pending, text.pendingPay)
         : ticket('pending', upperFirst(words.outcomes.result.timedOut), text.failedCheck);
   }
 }
 
-/** A result as part of a sentence, which brings its own full stop. */
+/** Formats a result for use inside a sentence, without a final full stop. */
 export const ticketClause = ({
   headline,
   detail,
@@ -167,7 +181,10 @@ export const ticketClause = ({
 export const isUnanswered = ({ outcome }: OperationRecord): boolean =>
   outcome === 'failed' || outcome === 'unknown';
 
-/** "8 s ago", in whole seconds, so that it changes only once a second. */
+/**
+ * Returns how long ago an operation finished, such as "8 s ago". It uses whole seconds, so that the
+ * text changes only once a second.
+ */
 export const ageText = (
   { phone }: Messages,
   { finishedAt }: OperationRecord,

@@ -2,7 +2,10 @@ import { focusOf } from '../../app/run/focus.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 
-/** True if the scenario is one service of plain wallets, as in the playground. */
+/**
+ * Returns whether the scenario has a single service that stores plain wallet balances, as in the
+ * playground.
+ */
 export function hasPlainWallets(scenario: Scenario): boolean {
   const { keys, mode } = focusOf(scenario).settings;
   return Object.keys(scenario.services).length === 1 && !keys && !agreesOnBlocks(mode);

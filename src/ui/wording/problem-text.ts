@@ -1,3 +1,8 @@
+/**
+ * Turns problems with a scenario, a share link or a file into sentences. Each sentence names the
+ * affected item and field as the editor does.
+ */
+
 import { LIMITS } from '../../engine/internal.ts';
 import type { Scenario, Problem, InterventionCause } from '../../engine/internal.ts';
 import type { Notice } from '../../app/state/state.ts';
@@ -75,8 +80,8 @@ function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
 }
 
 /**
- * A readable name for the scenario field at `path`, for error messages: the item (such as a link) plus the field's
- * label. Falls back to the item alone, then to the path.
+ * Returns a readable name for the scenario field at `path`, for error messages: the item (such as a
+ * link) plus the field's label. Falls back to the item alone, and then to the path.
  */
 function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
   const { text: editorText } = context;
@@ -192,6 +197,10 @@ function newerEngineText({ problems }: ProblemTextContext, { parameters }: Notic
   return `${made} ${replayed({ violationAt: at('now'), originalViolationAt: at('was') })}`;
 }
 
+/**
+ * Returns the text of a notice about opening a link or a file, such as why it was rejected or what
+ * was skipped.
+ */
 export function openedText(context: ProblemTextContext, notice: Notice): string {
   const { problems, text: editorText } = context;
   if (notice.problem) return protocolProblemText(problems, notice.problem);
@@ -236,7 +245,8 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
   }
   const text = scenarioWarningText(context, { kind: String(kind), parameters });
   const { line } = parameters;
-  // A warning with a line is about a part of the file that the editor does not mark.
+  // If the warning has a line number, cite that line instead of pointing to the editor, which does
+  // not highlight that part of the file.
   if (line !== undefined)
     return withOthers(
       context,

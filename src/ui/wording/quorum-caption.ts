@@ -1,4 +1,7 @@
-/** What R and W do to a partition: who reads, who pays, and why. */
+/**
+ * Builds the caption for a partition under read and write quorums R and W. It says which sides can
+ * read, which can pay, and why.
+ */
 import { resolveServiceInMode, isSerial } from '../../engine/internal.ts';
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
@@ -11,7 +14,10 @@ import { causeWithoutFault } from './outcome-caption.ts';
 import { sideId, sideName, sideTitle } from './sides.ts';
 
 interface QuorumSide {
-  /** Null if it is a plural, which the sentences do not inflect for, or if the map has no name for it. */
+  /**
+   * The side's name. Null if the name is a plural, which the sentences cannot inflect for, or if
+   * the map has no name for the side.
+   */
   readonly name: string | null;
   readonly replicaCount: number;
   readonly can: 'pay' | 'read' | 'nothing';
@@ -33,7 +39,10 @@ function sidesOf(words: Messages, state: CaptionedRun): QuorumSide[] {
   });
 }
 
-/** R and W, if nothing but a side's number of replicas decides what it answers. */
+/**
+ * Returns the quorum sizes R and W, or null if anything besides a side's number of replicas affects
+ * which requests it can answer.
+ */
 function plainQuorums(state: CaptionedRun) {
   const { scenario } = state;
   const mode = currentMode(state);
@@ -80,7 +89,8 @@ function headlineOf(
   if (paying.length === 0) return naming(reading, headline.oneReads, headline.onlyReads);
   if (reading.length === 0) {
     const onlyOne = naming(paying, headline.onePays, headline.quorum);
-    // A side that has a write quorum and cannot pay looks like a mistake, so the headline gives the reason.
+    // If a side has a write quorum but cannot pay, that looks like a bug. So say in the headline
+    // that it cannot read.
     const silent = sides.filter(({ can }) => can === 'nothing');
     const hasWriteQuorum = silent[0]!.replicaCount >= writeQuorum;
     return hasWriteQuorum ? naming(silent, headline.cannotRead, onlyOne) : onlyOne;
@@ -88,14 +98,18 @@ function headlineOf(
   return naming(reading, headline.cannotPay, headline.someOnlyRead);
 }
 
-/** For a partition that is the only fault. Null if the settings have more to them than R and W. */
+/**
+ * Returns the caption for a partition that is the only fault, or null if R and W alone do not
+ * explain what each side can do.
+ */
 export function quorumCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const quorums = plainQuorums(state);
   const sides = quorums ? sidesOf(words, state) : [];
   if (!quorums || sides.length < 2) return null;
   const { quorumSides: text } = words;
   const headline = headlineOf(words, state, sides, quorums.write);
-  // Of the sides that cannot pay, those that come nearest say the most about the setting.
+  // Among the sides that cannot pay, describe those that can at least read, if there are any. They
+  // show the effect of the quorums best.
   const can = sides.some((side) => side.can === 'read') ? 'read' : 'nothing';
   const short = sides.filter((side) => side.can === can);
   if (short.length === 0) return [headline, text.enough(quorums)];

@@ -1,4 +1,6 @@
-/** Says which quorum the faults have taken away, and from whom. */
+/**
+ * Builds sentences that say which quorum the faults have made unreachable, and for which replicas.
+ */
 import { majorityOf } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { shardsOf } from '../../app/run/focus.ts';
@@ -8,13 +10,17 @@ import { refusalsOf, subjectOf, without, workingHosts } from './caption-facts.ts
 import type { CaptionedRun } from './caption-facts.ts';
 import { hasDelays } from '../../worker/shared/situation.ts';
 
+/** Returns the number of voters, and how many of them form a majority. */
 export function majorityIn({ summary: { groups, downHosts } }: CaptionedRun) {
   const { voterSets, hosts } = groups.at(-1)!;
   const { total } = votesOf(voterSets, without(hosts, downHosts));
   return { kind: 'majority', need: majorityOf(total), total } as const;
 }
 
-/** The quorum that no replica has. Null if one has it, or if the settings give it no single size. */
+/**
+ * Returns the quorum that no replica can reach. Returns null if some replica can reach it, or if
+ * the settings give it no single size.
+ */
 export function lostQuorum(state: CaptionedRun) {
   const mode = currentMode(state);
   const refusals = refusalsOf(state);
@@ -27,7 +33,10 @@ export function lostQuorum(state: CaptionedRun) {
   return where === 'anywhere' ? ({ kind, need, total } as const) : null;
 }
 
-/** Null if every working replica has its quorums. */
+/**
+ * Returns a sentence about the replicas that lack a quorum, or null if every working replica has
+ * its quorums.
+ */
 export function shortageText(words: Messages, state: CaptionedRun): string | null {
   const { shortage } = words;
   const { groups, downHosts, refusedByHost, mostPeers = 0 } = state.summary;
@@ -53,7 +62,10 @@ export function shortageText(words: Messages, state: CaptionedRun): string | nul
   return shortage[writes.length > 0 ? 'noWriteQuorum' : 'noQuorum'](subject);
 }
 
-/** Names the followers that can reach the leader, and still gave up on it. */
+/**
+ * Returns a sentence about the followers that can reach the leader but timed out waiting for its
+ * heartbeats, or null if there are none.
+ */
 export function missedHeartbeatsText(words: Messages, state: CaptionedRun): string | null {
   const { hostsMissingHeartbeats = [], refusedByHost } = state.summary;
   const hosts = workingHosts(state).filter(
@@ -62,7 +74,10 @@ export function missedHeartbeatsText(words: Messages, state: CaptionedRun): stri
   return hosts.length > 0 ? words.shortage.missedHeartbeats(subjectOf(words, hosts)) : null;
 }
 
-/** Names the replicas that reach a quorum, and still answer nobody. */
+/**
+ * Returns a sentence about the replicas that can reach a quorum but are too slow to answer any
+ * request, or null if there are none.
+ */
 export function slownessText(words: Messages, state: CaptionedRun): string | null {
   const { faults, unansweredByHost, refusedByHost } = state.summary;
   const late = workingHosts(state).filter(
@@ -73,7 +88,10 @@ export function slownessText(words: Messages, state: CaptionedRun): string | nul
     : null;
 }
 
-/** Says what the other machines do, if Dynamo's N is below their number. */
+/**
+ * If Dynamo's replication factor N is less than the number of hosts, returns a sentence about what
+ * the hosts without a replica do. Otherwise returns null.
+ */
 export function fewReplicasText(words: Messages, state: CaptionedRun): string | null {
   const mode = currentMode(state);
   const { replicaHosts } = state.summary;

@@ -1,4 +1,13 @@
-/** The caption outside the opening: what is wrong with the system now or, if nothing is, what came of it. */
+/**
+ * Builds the caption that describes the run during free play: what is wrong with the system now or,
+ * if nothing is, what the last fault did.
+ *
+ * `situationCaption` picks the most urgent subject. Split brain and a double vote come first, then
+ * an election or overload, and then the active faults. A single kind of fault has its own detailed
+ * caption, and several kinds share a combined caption. With no fault, `healthyCaption` takes over.
+ * A caption must be true for any combination of faults, so a specific caption returns null when it
+ * does not apply, and a more general caption is used.
+ */
 import {
   agreesOnBlocks,
   isSerial,
@@ -53,9 +62,12 @@ import { missOnScreen } from './miss-text.ts';
 import { unansweredCaption } from './payment-caption.ts';
 import type { Situation } from '../../worker/shared/situation.ts';
 
-/** An election that is still news this long after a fault is being repeated, and the faults explain that. */
+/**
+ * How long after a fault the caption is only about the election. An election that is still going on
+ * after that is being repeated, so the caption names the faults that cause this.
+ */
 const ELECTION_TIME = 4.5 * SECOND;
-/** The characters that fit under a headline. */
+/** The number of characters that fit in the line under a headline. */
 const LINE_LENGTH = 140;
 
 const sentencesOf = (faults: readonly NamedFault[]): string =>
@@ -107,7 +119,8 @@ function situationCaption(words: Messages, state: CaptionedRun): Headlined {
   const { heartbeat, electionTimeoutMin } = raftTiming(mainService(state.scenario).raft);
   if (isVoted(currentMode(state)) && heartbeat >= electionTimeoutMin && !lostQuorum(state))
     return [words.headline.rareHeartbeats, sentencesOf(faults)];
-  // The sentences below would take a machine that only forwards, or stands in, for a replica.
+  // Handle faults on hosts without a replica separately. The captions below would wrongly treat
+  // such a host, which only forwards requests or stores hints, as a replica.
   const { groups, downHosts, replicaHosts } = state.summary;
   const hitsOthers =
     without(downHosts, replicaHosts).length > 0 ||
@@ -126,7 +139,10 @@ function situationCaption(words: Messages, state: CaptionedRun): Headlined {
   return [combinedHeadline(words, state, faults), own ?? combinedLine(words, state, faults)];
 }
 
-/** Faults of one kind have sentences of their own. Null for several kinds. */
+/**
+ * Returns the specific caption for faults that are all of one kind, or null if there are several
+ * kinds.
+ */
 function oneFaultCaption(
   words: Messages,
   state: CaptionedRun,
@@ -145,12 +161,12 @@ function oneFaultCaption(
   const cutCableCount = Object.keys(state.summary.cutPositions).length;
   if (kind === 'detour')
     return [headline.rerouted, withEffect(words, state, free.rerouted({ cutCableCount }))];
-  if (kind === 'cable') return [headline.rough, roughLine(words, state)];
+  if (kind === 'cable') return [headline.rough, badCableLine(words, state)];
   return [headline[kind], withEffect(words, state, sentencesOf(faults))];
 }
 
-/** Names what slow or lossy cables have done to the replicas, where the run shows it. */
-function roughLine(words: Messages, state: CaptionedRun): string {
+/** Describes the effect of slow or lossy cables on the replicas, as far as the run shows it. */
+function badCableLine(words: Messages, state: CaptionedRun): string {
   const { caption, free } = words;
   const missed = missedHeartbeatsText(words, state);
   if (missed) return `${missed} ${caption.noDetour}`;
@@ -160,7 +176,7 @@ function roughLine(words: Messages, state: CaptionedRun): string {
     : withEffect(words, state, free.rough);
 }
 
-/** Says who is still answered. */
+/** Returns the headline for a combination of faults. It says which requests are still answered. */
 function combinedHeadline(
   words: Messages,
   state: CaptionedRun,
@@ -182,9 +198,10 @@ function combinedHeadline(
   return isOneCut ? headline.partition : headline.severalFaults;
 }
 
-/** Names every fault and, if there is room, what they come to. */
+/** Names every fault and, if there is room, their combined effect. */
 function combinedLine(words: Messages, state: CaptionedRun, faults: readonly NamedFault[]): string {
-  // Once no replica has a quorum, a slow cable or a wrong clock changes nothing.
+  // If no replica has a quorum, name only the faults that caused that. A slow cable or a wrong
+  // clock then makes no difference.
   const causes = faults.filter(({ kind }) => /partition|down|block/.test(kind));
   const isOutage = causes.length > 0 && refusalsOf(state).every((refused) => refused === 'all');
   const named = sentencesOf(isOutage ? causes : faults);
@@ -213,7 +230,10 @@ function doubleVoteCaption(words: Messages, vote: NonNullable<Situation['doubleV
   return [words.headline.votedTwice(facts), words.caption.votedTwice(facts)];
 }
 
-/** Only the playground slows an election down enough to read about it. */
+/**
+ * Returns the caption for an election, but only in the playground, which slows elections down
+ * enough for the user to read it.
+ */
 function electionCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { election } = state.summary;
   if (!election || !isPlayground(state.run)) return null;
@@ -262,10 +282,11 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   if (shardsOf(scenario).length > 0) return [headline.partition, lineWith(free.sharded)];
   const decides = decidingSide(state);
   const readsGoOn = refusalsOf(state).includes('writes');
-  // A single voter needs nobody's consent, however few replicas are on its side.
+  // A single voter is a primary. It needs no other replica's vote, however few replicas are on its
+  // side.
   const [primary, second] = new Set(decides?.voterSets.flat());
   if (primary && !second) {
-    // A primary is closed while a takeover waits.
+    // Give no caption here if the primary is not answering, as happens while a takeover is pending.
     if (state.summary.unansweredByHost?.[primary]) return null;
     const alone = free.primaryAlone({ name: placeName(words, primary) });
     return [headline.primary, lineWith(alone, readsGoOn ? free.othersStale : free.othersRefuse)];
@@ -278,7 +299,10 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   return [headline.majority, [free.cpBrief({ minoritySide }), outage].filter(Boolean).join(' ')];
 }
 
-/** A partition without a leader. A read needs only a read quorum, while a payment also needs a write quorum. */
+/**
+ * Returns the caption for a partition under a leaderless protocol. A read needs only a read quorum,
+ * while a payment also needs a write quorum.
+ */
 function leaderlessCaption(
   words: Messages,
   state: CaptionedRun,
@@ -291,7 +315,8 @@ function leaderlessCaption(
   const refusals = refusalsOf(state);
   if (sides.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
     const { crowd } = state.scenario;
-    // Without the setting `traffic`, as in older links, the anomalies are in wallets that no board shows.
+    // If the background traffic uses its own wallets, as in older links without the `traffic`
+    // setting, explain that the anomalies are in wallets that the map does not show.
     if (distinctValueCount < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
       return [headline.partition, caption.otherWallets];
     return [
@@ -315,7 +340,8 @@ function leaderlessCaption(
     ];
   if (refusals.includes('writes')) return [headline.someOnlyRead, caption.someOnlyRead];
   const isRace = causeWithoutFault(state) === 'race';
-  // The only side without a quorum may be one whose replicas are all down.
+  // Mention a quorum in the headline only if some working replica refuses. The only side without a
+  // quorum may have all its replicas down.
   const title = refusals.some(Boolean) ? headline.quorum : headline.partition;
   return [title, lineWith(isRace ? free.tunableRace : free.tunable)];
 }
@@ -330,7 +356,8 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
     state.summary.groups.at(-1)?.voterSets ?? [hosts],
     working,
   );
-  // Counting replicas says nothing about another service's machines, nor where only a primary matters.
+  // Skip this caption, which counts replicas, if another service's hosts are down or if only a
+  // primary matters.
   const hitsOthers = state.summary.downHosts.length > down.length;
   if (hitsOthers || (votes && totalReplicas === 1 && hosts.length > 1)) return null;
   const line = free.outOfAction({
@@ -343,17 +370,20 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   });
   const refusals = refusalsOf(state);
   if (refusals.every(Boolean)) {
-    // That fewer than half are no majority needs no saying. That exactly half are none does.
+    // Spell out the quorum size unless fewer than half of the voters are up, which is obviously no
+    // majority. That exactly half is no majority is less obvious.
     const lost = votes && 2 * workingCount < totalReplicas ? null : lostQuorum(state);
     return [
       refusals.includes('writes') ? headline.onlyReads : headline.tooFew,
       lost ? `${line} ${shortage.needs(lost)}` : line,
     ];
   }
-  // With an injected bug or the user's code, refusals cannot be predicted and none are reported.
+  // Say that the service continues only if its behaviour is predictable. With an injected bug or
+  // the user's code, no refusals are reported even if they occur.
   const goesOn = !refusals.some(Boolean) && isPredictable(state.scenario, currentMode(state));
   const outage = goesOn && state.summary.outcomes.anomalies === 0 && leaderlessText(words, state);
-  // The map then shows two leaders.
+  // Check whether the leader was paused. The map then shows two leaders, which the caption must
+  // explain.
   const fault = state.run.interventions.findLast(
     ({ kind, at }) => (kind === 'pause' || kind === 'crash') && at <= state.summary.time,
   );
@@ -381,7 +411,8 @@ function blockCaption(
   const { blocked, held } = state.summary.faults;
   const line = combinedLine(words, state, faults);
   if (!isOneWay([...blocked, ...held])) return [headline.unheard, line];
-  // The failure detector is why boards also diverge in the direction that still works.
+  // Mention the failure detector, which explains why replicas also diverge in the direction that
+  // still works.
   const isSuspected =
     isPlayground(state.run) && hasLevels(currentMode(state)) && !refusalsOf(state).some(Boolean);
   return [headline.oneWay, isSuspected ? `${sentencesOf(faults)} ${caption.suspected}` : line];

@@ -13,7 +13,10 @@ export const safeguardNames = (words: Messages, ids: readonly SafeguardId[]): st
     words.and,
   );
 
-/** Those that the run's own settings switch off. What a scenario is built without belongs to that scenario. */
+/**
+ * Returns the safeguards that the run's own settings switch off. Safeguards that the scenario
+ * itself lacks are not included.
+ */
 export function switchedOff(
   state: Pick<State, 'run' | 'scenario' | 'mode' | 'summary'>,
   mode = currentMode(state),
@@ -26,6 +29,9 @@ export function switchedOff(
     .map(({ id }) => id);
 }
 
-/** "CP without PreVote" or, with no `mode`, "without PreVote". */
+/**
+ * Formats a mode with its disabled safeguards, such as "CP without PreVote", or just "without
+ * PreVote" if `mode` is omitted.
+ */
 export const withoutText = (words: Messages, ids: readonly SafeguardId[], mode = ''): string =>
   ids.length === 0 ? mode : words.mode.without({ mode, names: safeguardNames(words, ids) }).trim();

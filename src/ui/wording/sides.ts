@@ -1,3 +1,8 @@
+/**
+ * Names the sides of a partition for display, after their cities, their sites or a compass
+ * direction.
+ */
+
 import { sidesOf, isMajority } from '../../engine/internal.ts';
 import type { Scenario, Side } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
@@ -21,7 +26,10 @@ const hasCities = ({ sites }: Scenario): boolean =>
 
 export const DIRECTIONS = ['north', 'south', 'east', 'west'];
 
-/** The sites of a side that the engine calls by a compass direction, which on a country's map would name a territory. */
+/**
+ * Returns the sites of a side that the engine names by a compass direction. A country's map lists
+ * these sites instead, because "north" there would suggest a whole territory.
+ */
 function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
   if (!DIRECTIONS.includes(id)) return undefined;
   const side = scenario.cuts
@@ -35,11 +43,14 @@ function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
 }
 
 /** A partition side's title lists at most this many places. With more, it shows the first place and "+N". */
-const MOST_NAMES = 5;
+const MAX_NAMES = 5;
 
 type HostedSide = Pick<Side, 'name' | 'hosts'>;
 
-/** The id by which a side is named. A compass direction would overstate a side of one site, so that has the site's. */
+/**
+ * Returns the id from which a side's display name is made. A side with only one site uses that
+ * site's id, because a compass direction would make it sound larger than it is.
+ */
 export function sideId({ hosts, cuts }: Scenario, side: HostedSide): string {
   const listed = cuts
     .flatMap(({ groups }) => groups)
@@ -71,11 +82,13 @@ export function sideName(
       return here.length === machines.length ? name : `${name} (${here.length}/${machines.length})`;
     });
   });
-  if (within === 'title' && names.length > MOST_NAMES) return `${names[0]} +${names.length - 1}`;
+  if (within === 'title' && names.length > MAX_NAMES) return `${names[0]} +${names.length - 1}`;
   return list(names, words.and);
 }
 
-/** True if a side is called north or south, yet has a site in the other half of the map. */
+/**
+ * Returns whether a side is called north or south but has a site in the opposite half of the map.
+ */
 function crossesMiddle({ sites, hosts }: Scenario, side: HostedSide): boolean {
   const northwards = { north: 1, south: -1 }[side.name];
   if (northwards === undefined) return false;
@@ -89,7 +102,10 @@ function crossesMiddle({ sites, hosts }: Scenario, side: HostedSide): boolean {
 
 const titles = new WeakMap<Scenario, { words: Messages; bySide: Map<string, string> }>();
 
-/** A side's name as a label. It is remembered, since every update of the figures asks for it a dozen times. */
+/**
+ * Returns a side's name for use as a label. The result is cached, because every update of the
+ * meters asks for it a dozen times.
+ */
 export function sideTitle(words: Messages, scenario: Scenario, side: HostedSide): string {
   if (titles.get(scenario)?.words !== words) titles.set(scenario, { words, bySide: new Map() });
   const { bySide } = titles.get(scenario)!;
@@ -98,7 +114,10 @@ export function sideTitle(words: Messages, scenario: Scenario, side: HostedSide)
   return bySide.get(key)!;
 }
 
-/** On a map without regions, a majority that no short name fits is "The rest". */
+/**
+ * Computes a side's label. On a map without regions, a majority side that has no short, accurate
+ * name is called "The rest".
+ */
 function titleOf(words: Messages, scenario: Scenario, side: HostedSide): string {
   const isRest =
     !hasCities(scenario) &&

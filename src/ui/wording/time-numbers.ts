@@ -3,7 +3,9 @@ import { tunableValues } from '../../app/run/numbers.ts';
 import { capital } from './fault-text-context.ts';
 import type { TimelineTextContext } from './time-phrases.ts';
 
-/** Describes a run's quorums, e.g. "Write 5 of 9, read 5 of 9". Null if unknown. */
+/**
+ * Describes a run's quorums, e.g. "Write 5 of 9, read 5 of 9". Returns null if they are unknown.
+ */
 export function levelsName(
   { eventLogContext: { words } }: TimelineTextContext,
   run: Run,

@@ -1,3 +1,8 @@
+/**
+ * Builds the phrases of the time line: the names of interventions and of branches (alternative
+ * versions of a run), and the text for a single step.
+ */
+
 import type { LogEvent, Intervention, Run } from '../../engine/internal.ts';
 import { runDifference, modeOfRun } from '../../app/run/branch-tree.ts';
 import type { BranchNode } from '../../app/run/branch-tree.ts';
@@ -97,7 +102,7 @@ export function branchDisplayName(
   }
 }
 
-const isAlone = (name: string, _: number, all: readonly string[]): boolean =>
+const isUnique = (name: string, _: number, all: readonly string[]): boolean =>
   all.indexOf(name) === all.lastIndexOf(name);
 
 /** Returns unique names for branches, appending the fork time and then a number to duplicates. */
@@ -112,10 +117,10 @@ export function branchDisplayNames(
       : branchDisplayName(context, onScreen, branch),
   );
   const timed = names.map((name, i) =>
-    isAlone(name, i, names) ? name : `${name} · ${exactMoment(branches[i]!.forkPoint?.at ?? 0)}`,
+    isUnique(name, i, names) ? name : `${name} · ${exactMoment(branches[i]!.forkPoint?.at ?? 0)}`,
   );
   return timed.map((name, i) =>
-    isAlone(name, i, timed) ? name : `${name} · ${branches[i]!.number}`,
+    isUnique(name, i, timed) ? name : `${name} · ${branches[i]!.number}`,
   );
 }
 

@@ -1,6 +1,10 @@
 import type { Happening } from '../../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
+/**
+ * Returns the event log's sentence for a message that the user dropped, held, released or
+ * duplicated.
+ */
 export function touchedSentence(
   { inspectorText }: TextContext,
   parts: SentenceParts,

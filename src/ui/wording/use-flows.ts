@@ -26,7 +26,10 @@ export function needsFlowWords({ scenario, summary }: State): boolean {
 
 const NO_TEXT: SystemText = {};
 
-/** Lazy-loaded text for multi-step payments and similar features. Null while loading or if the run has none. */
+/**
+ * Lazy-loads the text for multi-step payments and similar features. Returns null while it is
+ * loading, or if the run does not need it.
+ */
 export function useFlowWords() {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
@@ -48,8 +51,8 @@ export function latestOf({ flows }: RunSummary): { client: string; id: number } 
 }
 
 /**
- * The client whose transaction is traced: the one that started the latest transaction, unless the user has picked
- * another client since then.
+ * Returns the client whose transaction is traced. That is the client that started the latest
+ * transaction, unless the user has picked another client since then.
  */
 export function followedIn(
   summary: RunSummary,
@@ -63,11 +66,15 @@ export function followedIn(
   return isChosen ? chosen.client : latest?.client;
 }
 
+/** Returns the progress record of the multi-step payment that is being traced, if any. */
 export function useTrail(): Trail | undefined {
   const chosen = useScreen((screen) => screen.followedPayment);
   return useApp(({ summary }) => summary.flows?.trails[followedIn(summary, chosen) ?? '']);
 }
 
-/** The playhead rounded down to 250 ms, so that a countdown does not re-render on every frame. */
+/**
+ * Returns the playhead rounded down to 250 ms, so that a countdown does not re-render on every
+ * frame.
+ */
 export const useCoarseTime = (): number =>
   useApp(({ playhead }) => playhead - (playhead % 250_000));

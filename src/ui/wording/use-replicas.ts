@@ -10,16 +10,16 @@ const NONE: readonly ReplicaFrame[] = [];
 
 const same = (a: readonly ReplicaFrame[], b: readonly ReplicaFrame[]): boolean =>
   a.length === b.length &&
-  a.every((one, i) => {
+  a.every((replica, i) => {
     const other = b[i];
     return (
       other !== undefined &&
-      one.value === other.value &&
-      one.stale === other.stale &&
-      one.up === other.up &&
-      one.paused === other.paused &&
-      one.role === other.role &&
-      one.term === other.term
+      replica.value === other.value &&
+      replica.stale === other.stale &&
+      replica.up === other.up &&
+      replica.paused === other.paused &&
+      replica.role === other.role &&
+      replica.term === other.term
     );
   });
 

@@ -51,7 +51,9 @@ function valueOf(
     replica.widestValue === undefined && /\d/.test(replica.value);
   const isAlike = (replica: SignModel): boolean =>
     replica.value === first.value ||
-    ([replica, first].every(isNumber) && replica.side === first.side && replica.stale === first.stale);
+    ([replica, first].every(isNumber) &&
+      replica.side === first.side &&
+      replica.stale === first.stale);
   if (others.every(isAlike)) return { value: first.value, ...widest };
   const longest = holding
     .map((replica) => replica.widestValue ?? replica.value)

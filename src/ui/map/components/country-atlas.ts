@@ -36,7 +36,8 @@ function citiesOf({ sites, hosts }: Scenario): Cities {
   for (const { id, site } of hosts) {
     const region = sites.find((candidate) => candidate.id === site)?.region ?? '';
     const hub =
-      sites.some((candidate) => candidate.id === region) && !hosts.some((host) => host.site === region);
+      sites.some((candidate) => candidate.id === region) &&
+      !hosts.some((host) => host.site === region);
     (cities[hub ? region : site] ??= []).push(id);
   }
   return cities;

@@ -47,12 +47,11 @@ export function FlagTitles(props: {
     const board = layout.signs.find(({ host }) => host === sign.host)?.rect;
     if (!tab || !board) return null;
     const { x, y, width, height } = tab.rect;
-    const [left, top, right, bottom] = [
-      x > board.x + board.width,
-      y > board.y + board.height && width <= board.width,
-      x + width < board.x,
-      y + height < board.y && width <= board.width,
-    ].map((isAttached) => (isAttached ? tuck : 0)) as [number, number, number, number];
+    // Extend the tab under the replica's label on the edge at which the two meet.
+    const left = x > board.x + board.width ? tuck : 0;
+    const top = y > board.y + board.height && width <= board.width ? tuck : 0;
+    const right = x + width < board.x ? tuck : 0;
+    const bottom = y + height < board.y && width <= board.width ? tuck : 0;
     const middle = centreOf(tab.rect);
     return (
       <g

@@ -247,6 +247,25 @@ function partitionOf(model: MapModel, layout: MapLayout, stroke: Stroke, preview
   return { strokeCrossings, sides: withPlaces(groups, layout, cut) };
 }
 
+/**
+ * Tracks which element of the map is selected. `pick(kind)` returns the tap handler for one kind of
+ * element.
+ */
+function usePicked(props: MapStageProps, model: MapModel, showDetails: (isShown: boolean) => void) {
+  const [picked, setPicked] = useState<Picked>(null);
+  const pick = (kind: PickedKind) => (id: string) => {
+    // Do not select a cable that has no action now. Otherwise its menu could pop up long after the
+    // tap, once an action becomes available.
+    setPicked(kind === 'cable' && !props.cableAction?.(id) ? null : { kind, id });
+    if (kind === 'cable') props.onCable?.(id);
+    else if (kind === 'person') props.onPerson?.(id);
+    // Skip `onSign` for a label shared by several replicas: tapping that label opens a list of them.
+    else if (!replicasOfSign(model, id)) props.onSign?.(id);
+    else showDetails(true);
+  };
+  return { picked, setPicked, pick };
+}
+
 export function MapStage(props: MapStageProps) {
   const { reducedMotion = false, showsCutHint = false } = props;
   const targets = usePainterTargets();
@@ -255,21 +274,11 @@ export function MapStage(props: MapStageProps) {
   const { onView, resetZoomLabel, onSign, layers, highlights, Traffic, PersonFigure } = props;
   const { viewport, layout, showDetails } = useStageLayout(props, stage);
   const [focused, setFocused] = useState<string | null>(null);
-  const [picked, setPicked] = useState<Picked>(null);
   const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);
 
   const model = joinedChips(props.model, viewport.layout);
   const cutBefore = cutPlaces(model.cables);
-  const pick = (kind: PickedKind) => (id: string) => {
-    // Do not select a cable that has no action now. Otherwise its menu could pop up long after the
-    // tap, once an action becomes available.
-    setPicked(kind === 'cable' && !props.cableAction?.(id) ? null : { kind, id });
-    if (kind === 'cable') props.onCable?.(id);
-    else if (kind === 'person') props.onPerson?.(id);
-    // Skip `onSign` for a label shared by several replicas: tapping that label opens a list of them.
-    else if (!replicasOfSign(model, id)) onSign?.(id);
-    else showDetails(true);
-  };
+  const { picked, setPicked, pick } = usePicked(props, model, showDetails);
   const at = { layout, model, cutBefore, pick, setPicked, setFocused, showDetails };
   const { stroke, pinDrag, shown } = useCutting(props, at);
   const { strokeCrossings, sides } = partitionOf(model, layout, stroke, shown);

@@ -61,6 +61,7 @@ export function MapTags({ layer, tags }: { layer: TagLayer; tags: readonly TagMo
   });
 }
 
+/** Returns map layers that draw the tags of a story (a lesson or demo). */
 export const tagLayers = (tags: readonly TagModel[]): HighlightLayers => ({
   cableOverlay: () => null,
   signOverlay: () => <MapTags layer="story" tags={tags} />,

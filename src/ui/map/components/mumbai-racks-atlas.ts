@@ -40,7 +40,10 @@ export function mumbaiRacksAtlasOf(scenario: Scenario): SignedAtlas | null {
   );
   const offsets = racks.map(({ id, site }) => {
     const angle = (ANGLES[site]![Number(id.at(-1)) - 2]! * Math.PI) / 180;
-    return [id, { dx: RACK_DISTANCE * Math.cos(angle), dy: -RACK_DISTANCE * Math.sin(angle) }] as const;
+    return [
+      id,
+      { dx: RACK_DISTANCE * Math.cos(angle), dy: -RACK_DISTANCE * Math.sin(angle) },
+    ] as const;
   });
   return {
     ...MUMBAI,

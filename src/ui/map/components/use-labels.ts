@@ -75,7 +75,10 @@ export function useLabels(
     );
   }, [settledLayout, unzoomedLayout, settledView, resetZoomLabel, key, sidesKey, plates]);
   return useMemo(
-    () => ({ setTags, labels: settledLayout ? placed : carriedLabels(placed, layout, settledView, view) }),
+    () => ({
+      setTags,
+      labels: settledLayout ? placed : carriedLabels(placed, layout, settledView, view),
+    }),
     [settledLayout, placed, layout, settledView, view],
   );
 }

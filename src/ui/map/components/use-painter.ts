@@ -205,7 +205,11 @@ const createPainter = (
     // Note when a label was last painted. Only labels extend beyond the routes, so only they need a
     // full-size canvas.
     if (labelledDots.length > 0 || dots.some(({ label }) => label !== null)) labelledAt = now;
-    const ctx = prepareCanvas(canvas, layout, now - labelledAt > FULL_CANVAS_MS ? areaNow(layout) : undefined);
+    const ctx = prepareCanvas(
+      canvas,
+      layout,
+      now - labelledAt > FULL_CANVAS_MS ? areaNow(layout) : undefined,
+    );
     if (!ctx || !palette) return;
     paintRings(ctx, layout, rings, palette);
     const messages = { dots, dropMarks, labelledDots, occupiedAreas, cuts };

@@ -11,7 +11,7 @@ import { positionIn } from './use-stroke.ts';
 const WHEEL_LINE_PX = 32;
 /** The zoom change (log2) per pixel of wheel movement. */
 const WHEEL_ZOOM_RATE = 1 / 500;
-/** The same for trackpad pinches, which browsers report as Ctrl+wheel. */
+/** The zoom change (log2) per pixel of a trackpad pinch, which browsers report as Ctrl+wheel. */
 const PINCH_ZOOM_RATE = 1 / 60;
 /** Maximum zoom change (log2) per wheel event. */
 const MAX_ZOOM_STEP = 0.6;
@@ -133,7 +133,11 @@ interface PointerState {
 }
 
 /** Returns the pan and zoom implied by the first two fingers' positions before and after a move. */
-const pinchChange = (before: readonly Point[], after: readonly Point[], size: ViewportSize): Change => {
+const pinchChange = (
+  before: readonly Point[],
+  after: readonly Point[],
+  size: ViewportSize,
+): Change => {
   const [a, b] = before;
   const [c, d] = after;
   if (!a || !b || !c || !d) return (view) => view;

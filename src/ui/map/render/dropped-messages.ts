@@ -12,7 +12,11 @@ export const CROSS_MS = HOLD_MS + FADE_OUT_MS;
 export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly since: number }>;
 
 const opacityAt = (age: number): number =>
-  age < FADE_IN_MS ? age / FADE_IN_MS : age < HOLD_MS ? 1 : Math.max(0, 1 - (age - HOLD_MS) / FADE_OUT_MS);
+  age < FADE_IN_MS
+    ? age / FADE_IN_MS
+    : age < HOLD_MS
+      ? 1
+      : Math.max(0, 1 - (age - HOLD_MS) / FADE_OUT_MS);
 
 /** Returns the crosses that mark lost messages at wall time `now` (ms), at most one per cable and direction. Updates `dropped`. */
 export const crossesAt = (

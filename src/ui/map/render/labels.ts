@@ -55,7 +55,12 @@ export const shapesOf = (model: MapModel, tags: readonly TagShape[]) => ({
   titles: model.signs.map((sign) => ({ host: sign.host, texts: titlesOf(sign).map(masked) })),
   counters: [model.quorumCounter, ...(model.ballots ?? [])].flatMap((counter, i) =>
     counter
-      ? { id: i ? `ballot ${counter.host}` : 'counter', ...counter, have: 0, text: masked(counter.text) }
+      ? {
+          id: i ? `ballot ${counter.host}` : 'counter',
+          ...counter,
+          have: 0,
+          text: masked(counter.text),
+        }
       : [],
   ),
   cuts: model.cables.flatMap(({ fibre, state, cutPosition }) =>

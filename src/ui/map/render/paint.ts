@@ -1,12 +1,12 @@
 /** Paints messages on a canvas, without DOM access. Shape shows a message's kind; size shows its importance. */
 import { cutUnit, pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { distance, grown, holds, lerpPoint, overlaps, squareAround } from './geometry.ts';
+import { distance, lerpPoint, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
-import { plateType } from './layout.ts';
-import type { MapLayout, ViewportSize } from './layout.ts';
+import type { MapLayout } from './layout.ts';
 import type { CableModel, DotModel } from './map-model.ts';
-import { textWidth } from './text-width.ts';
+import { paintMessageLabel } from './paint-message-label.ts';
+import type { MessageLabel } from './paint-message-label.ts';
 
 /** Colours as plain CSS colour strings, resolved once per theme. */
 export interface Palette {
@@ -273,85 +273,6 @@ const paintDropCross = (
   ctx.globalAlpha = 1;
 };
 
-/** Places a message's label below, above, right or left of it, wherever it overlaps the least. */
-const labelCorner = (
-  layout: MapLayout,
-  at: Point,
-  size: ViewportSize,
-  taken: readonly Rect[],
-): Point => {
-  const { width, height } = size;
-  const tries = [1.55, 2.7]
-    .flatMap((units) => {
-      const away = units * layout.unitPx;
-      return [
-        { x: at.x - width / 2, y: at.y + away - height / 2 },
-        { x: at.x - width / 2, y: at.y - away - height / 2 },
-        { x: at.x + 0.7 * away, y: at.y - height / 2 },
-        { x: at.x - 0.7 * away - width, y: at.y - height / 2 },
-      ];
-    })
-    .map(({ x, y }) => ({
-      x: Math.min(layout.width - width - 4, Math.max(4, x)),
-      y: Math.min(layout.height - height - 4, Math.max(4, y)),
-    }));
-  const nodes = Object.values(layout.nodes);
-  const hidden = (corner: Point): number => {
-    const rect = { ...corner, ...size };
-    const near = grown(rect, 0.5 * layout.unitPx);
-    return (
-      4 * taken.filter((other) => overlaps(other, rect)).length +
-      2 * layout.signs.filter((sign) => overlaps(sign.rect, rect)).length +
-      nodes.filter((node) => holds(near, node)).length +
-      2 * layout.clients.filter(({ pin }) => holds(grown(rect, layout.unitPx), pin)).length
-    );
-  };
-  return tries.reduce((best, corner) => (hidden(corner) < hidden(best) ? corner : best));
-};
-
-/** A text label on the map. `isName` is set for protocol message names, which are drawn less prominently. */
-interface Label {
-  readonly at: PointWithAngle;
-  readonly text: string;
-  readonly isName?: boolean;
-}
-
-/**
- * Paints a message's label and adds its bounds to `taken`. Skips a label that only gives the message type (`isName`) if
- * it would overlap a node, a client or another label.
- */
-const paintLabel = (
-  ctx: PaintContext,
-  layout: MapLayout,
-  { at, text: label, isName }: Label,
-  palette: Palette,
-  taken: Rect[],
-): void => {
-  const size = plateType(layout, isName ? 0.78 : 0.84);
-  const width = textWidth(label, size) + 1.1 * layout.unitPx;
-  const height = size * (isName ? 1.45 : 1.75);
-  const { x, y } = labelCorner(layout, at, { width, height }, taken);
-  const solid = [...taken, ...layout.signs.map(({ rect }) => rect)];
-  const rect = { x, y, width, height };
-  const marks = [...Object.values(layout.nodes), ...layout.clients.map(({ pin }) => pin)];
-  const isCovered = marks.some((mark) => holds(grown(rect, 0.25 * layout.unitPx), mark));
-  if (isName && (isCovered || solid.some((other) => overlaps(other, rect)))) return;
-  taken.push(rect);
-  const middle = y + height / 2;
-  ctx.beginPath();
-  ctx.roundRect(x, y, width, height, 4);
-  ctx.fillStyle = palette.background;
-  ctx.fill();
-  ctx.lineWidth = 1.2;
-  ctx.strokeStyle = palette.outline;
-  ctx.stroke();
-  ctx.font = `700 ${size}px ${palette.font}`;
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'middle';
-  ctx.fillStyle = isName ? palette.accent : palette.ink;
-  ctx.fillText(label, x + width / 2, middle + size * 0.04);
-};
-
 /** For reduced motion: draws a message in transit as a static arrow along its cable. */
 const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Palette): void => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
@@ -393,7 +314,7 @@ export const paintMessages = (
   palette: Palette,
   still: boolean,
 ): void => {
-  const labels: Label[] = [];
+  const labels: MessageLabel[] = [];
   const { cuts = [] } = frame;
   // Messages on a cut cable get no arrow, which would make the cable look intact, and no name,
   // which would hide the cut.
@@ -438,5 +359,5 @@ export const paintMessages = (
     const cable = routes.cables.get(fibre);
     if (cable) taken.push(squareAround(pointOnCable(cable, cutPosition), layout.unitPx));
   }
-  for (const label of labels) paintLabel(ctx, layout, label, palette, taken);
+  for (const label of labels) paintMessageLabel(ctx, layout, label, palette, taken);
 };

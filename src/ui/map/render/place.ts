@@ -291,7 +291,8 @@ export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedB
       .toSorted((a, b) => a.gap - b.gap);
     for (const { j } of neighbours.slice(0, 2)) {
       if ((withCurrentCost(i)?.cost ?? 0) < COST.astray) break;
-      const total = () => (withCurrentCost(i)?.cost ?? Infinity) + (withCurrentCost(j)?.cost ?? COST.astray / 2);
+      const total = () =>
+        (withCurrentCost(i)?.cost ?? Infinity) + (withCurrentCost(j)?.cost ?? COST.astray / 2);
       const before = boxes;
       const least = total();
       boxes = boxes.with(i, null).with(j, null);

@@ -92,7 +92,8 @@ const snapped = (
   const ends = [line[0], line.at(-1)].filter((p): p is Point => p !== undefined);
   for (const end of ends) {
     const near = nearestPlace(cable, end);
-    const clearOfNodes = near.positionPerMille > END_MARGIN && near.positionPerMille < 1000 - END_MARGIN;
+    const clearOfNodes =
+      near.positionPerMille > END_MARGIN && near.positionPerMille < 1000 - END_MARGIN;
     if (clearOfNodes && near.distance <= SNAP[pointer]) return near.positionPerMille;
   }
   return null;

@@ -48,7 +48,10 @@ export const framesOf =
  * to another replica, or serves one of the user's requests. Anti-entropy messages count only after
  * a repair, which is when they usually carry writes.
  */
-const isWorthShowing = ({ messageClass, prominence }: FlightFrame, isAfterRepair: boolean): boolean =>
+const isWorthShowing = (
+  { messageClass, prominence }: FlightFrame,
+  isAfterRepair: boolean,
+): boolean =>
   messageClass === 'copy' ||
   (messageClass === 'repair' && isAfterRepair) ||
   (messageClass !== 'vote' && prominence !== 'background');

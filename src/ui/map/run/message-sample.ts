@@ -130,7 +130,8 @@ export class MessageSample {
       const isHeld = held?.flight.id === flight.id;
       const isFree =
         !held ||
-        (flight.messageClass === 'copy' && this.now - ms - held.sampledAt > hopDurationMs(held.flight));
+        (flight.messageClass === 'copy' &&
+          this.now - ms - held.sampledAt > hopDurationMs(held.flight));
       const lostAt = isHeld || isFree ? lossOf(flight, scenario, network) : undefined;
       if (lostAt !== undefined && (isHeld || !leavesDownSite(flight, frame, scenario)))
         sampleByLane.set(lane, {

@@ -20,7 +20,8 @@ const WIDEST_VALUE = '0'.repeat(7);
  */
 function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string): boolean {
   const { isFlow, settings } = focusOf(scenario);
-  const siteOf = (id: string): string => scenario.hosts.find((candidate) => candidate.id === id)!.site;
+  const siteOf = (id: string): string =>
+    scenario.hosts.find((candidate) => candidate.id === id)!.site;
   const links = scenario.fibres.map(({ id, a, b }) => ({ fibre: id, a, b }));
   const sites = [host, ...settings.hosts].map(siteOf);
   const [reached] = connectedComponents(sites, links, new Set(Object.keys(cutPositions)));

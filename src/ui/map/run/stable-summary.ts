@@ -23,7 +23,8 @@ const mapKeyOf = (summary: RunSummary): string =>
 
 /** Creates a memoized selector of the run summary. Its result changes only when something shown on the map changes. */
 export function stableMapSummary(): (summary: RunSummary) => RunSummary {
-  let [seen, shown]: (RunSummary | null)[] = [null, null];
+  let seen: RunSummary | null = null;
+  let shown: RunSummary | null = null;
   let lastKey = '';
   return (summary) => {
     if (shown && summary === seen) return shown;

@@ -108,7 +108,10 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
   let spokenSinceAction = 0;
   let { step } = paceOf();
 
-  const noteAction = (): void => void ([actedAt, spokenSinceAction] = [performance.now(), 0]);
+  const noteAction = (): void => {
+    actedAt = performance.now();
+    spokenSinceAction = 0;
+  };
 
   /**
    * Returns the statements that have not been spoken yet, each with how long it has been on the

@@ -61,7 +61,10 @@ function neighbourOf({ control, ancestors, stops }: FocusSnapshot): Focusable | 
  * Returns a container in which to park the focus until a control takes it: a marked result, the
  * enclosing dialog or the main area. The container is made focusable until it loses the focus.
  */
-function waitingPlace({ ancestors }: FocusSnapshot, results: readonly Element[]): Focusable | undefined {
+function waitingPlace(
+  { ancestors }: FocusSnapshot,
+  results: readonly Element[],
+): Focusable | undefined {
   const own = ancestors.filter((part) => part.matches('dialog[open]'));
   const part = [...results, ...own, ...all('main'), ...all('dialog[open]')].find(canHoldFocus);
   if (!part) return undefined;
