@@ -7,13 +7,17 @@ import { loadCatalogues, useCreateTimelineText } from '../../ui/wording/time-kit
 import type { TimelineCatalogues } from '../../ui/wording/time-kit.ts';
 import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
 
+/**
+ * Returns which aspects differ between the compared runs: the mode or its settings, the
+ * interventions, and the seed.
+ */
 export function runDifferences(runs: readonly Run[]): ComparedDifferences {
-  const differ = (part: (run: Run) => unknown): boolean =>
+  const differsIn = (part: (run: Run) => unknown): boolean =>
     new Set(runs.map((run) => JSON.stringify(part(run)))).size > 1;
   return {
-    systems: differ(({ mode, settings }) => [mode, settings]),
-    interventions: differ(({ interventions }) => interventions),
-    seeds: differ(({ seed }) => seed),
+    systems: differsIn(({ mode, settings }) => [mode, settings]),
+    interventions: differsIn(({ interventions }) => interventions),
+    seeds: differsIn(({ seed }) => seed),
   };
 }
 
@@ -24,7 +28,10 @@ interface BranchNameProps {
   readonly branches: State['branches'];
 }
 
-/** A branch's user-given name, or else a description of how its interventions differ from the main run's. */
+/**
+ * Shows the name that the user gave to a compared run's branch. For an unnamed branch, describes
+ * how its interventions differ from those of the main run.
+ */
 export function BranchName(props: BranchNameProps) {
   const { text, run, onScreen, branches } = props;
   const catalogues = useLazy(loadCatalogues);

@@ -42,15 +42,19 @@ interface ColumnProps {
   readonly columnCount: number;
   /** The name of this run's branch, if the compared runs differ in their interventions. Otherwise null. */
   readonly branchName: ReactNode;
-  /** Map (0) or writes (1), where they are tabs. All runs show the same. */
+  /**
+   * The selected tab, where the map (0) and the list of writes (1) are shown as tabs. All columns
+   * share the selection.
+   */
   readonly tab: number;
   readonly onTab: (tab: number) => void;
 }
 
+/** Shows one run of the side-by-side view: its heading, metrics, map and clients. */
 export function ComparisonColumn(
-  place: ColumnProps & { readonly showsResult: boolean; readonly showsMap: boolean },
+  props: ColumnProps & { readonly showsResult: boolean; readonly showsMap: boolean },
 ) {
-  const { text, index, columnCount, showsResult, showsMap, tab, onTab } = place;
+  const { text, index, columnCount, showsResult, showsMap, tab, onTab } = props;
   const panelId = useId();
   const hasTabs = useWritesTab();
   const tabNames = [text.tabs.map, text.tabs.writes];
@@ -58,14 +62,14 @@ export function ComparisonColumn(
   const blank = useApp(({ seekStatus }) => seekStatus === 'blank');
   const isCompact = useBreakpoint('compact');
   const shown = useMoment();
-  const broke = useApp(({ fatalError }) => index > 0 && fatalError !== null);
+  const hasCrashed = useApp(({ fatalError }) => index > 0 && fatalError !== null);
   return (
     <section
       className="lane"
       aria-label={text.system({ systemNumber: index + 1, systemCount: columnCount })}
       data-blank={blank ? '' : undefined}
     >
-      <Head {...place}>
+      <Head {...props}>
         {hasTabs && (
           <Tabs
             className="lane-tabs"
@@ -100,9 +104,12 @@ export function ComparisonColumn(
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
-          {/* Labels the past violation that the map is showing. For the first run, the toast area shows this label. */}
+          {/*
+           * Labels the past consistency violation that the map is showing. The first run needs no
+           * label here, because the toast area shows its label.
+           */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
-          {broke && <p className="lane-broke">{text.broke}</p>}
+          {hasCrashed && <p className="lane-broke">{text.broke}</p>}
         </div>
       </div>
       <Phones />
@@ -182,12 +189,14 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
   const isOnBadge = name === personInitial(words, client);
   const isFlow = useApp(hasFlows);
   const flow = useLazy(isFlow ? loadFlowPhone : null);
-  // Under traffic, the balance after a payment is soon out of date, and would contradict the map.
+  // With background traffic, a balance soon goes out of date and would contradict the map. In that
+  // case, show the balance only if the latest request was a balance check.
   const showsBalance =
     useApp(({ scenario }) => !(scenario.crowd?.size && hasPlainWallets(scenario))) ||
     answer?.mark === 'checked' ||
     answer?.mark === 'stale';
-  // A payment made from a wrong balance is confirmed, but it gets no tick. Nor does a balance that the meter contradicts.
+  // Omit the success mark for a payment that was confirmed on the basis of a stale balance, and for
+  // a balance that the consistency meter counts as wrong.
   const isDoubtful = !loss && (judged?.tone === 'stale' || judged?.tone === 'agreed');
   return (
     <li>

@@ -1,4 +1,7 @@
-/** Shows several runs side by side with a shared playhead. A phone shows one at a time. */
+/**
+ * Shows several runs side by side with a shared playhead. Each run has its own `App` instance and
+ * column. Small screens show one run at a time.
+ */
 import { useEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { App } from '../../app/state/app.ts';
@@ -46,7 +49,8 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   );
   const [tab, setTab] = useState(0);
   const section = useRef<HTMLElement>(null);
-  // The button that opened this view has moved into a menu.
+  // The button that opened this view has moved into a menu and lost the focus, so focus the view
+  // instead.
   useEffect(() => {
     if (isFocusLost() && !app.store.getState().embedded)
       section.current?.focus({ preventScroll: true });
@@ -75,8 +79,8 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
           setVisibleIndex(Math.round(scrollLeft / clientWidth))
         }
       >
-        {apps.map((each, i) => (
-          <Shell key={i} value={{ ...shell, app: each }}>
+        {apps.map((runApp, i) => (
+          <Shell key={i} value={{ ...shell, app: runApp }}>
             <ComparisonColumn
               text={text}
               index={i}
@@ -96,8 +100,8 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
       </div>
       {isCompact && (
         <ul className="lanes-ends" aria-label={text.ends}>
-          {apps.map((each, i) => (
-            <Shell key={i} value={{ ...shell, app: each }}>
+          {apps.map((runApp, i) => (
+            <Shell key={i} value={{ ...shell, app: runApp }}>
               <li>
                 <ComparisonResult text={text} index={i} showsRunName />
               </li>
@@ -105,8 +109,8 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
           ))}
         </ul>
       )}
-      {apps.slice(1).map((each, i) => (
-        <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
+      {apps.slice(1).map((runApp, i) => (
+        <Shell key={i} value={{ ...shell, app: runApp, runIndex: i + 2 }}>
           <PanelHost />
         </Shell>
       ))}

@@ -1,4 +1,7 @@
-/** What the customers of one run met with, in the window on screen. */
+/**
+ * Summarizes what the clients of one run experienced during the time window on screen. The headline
+ * of the side-by-side view compares these summaries.
+ */
 import type { Micros, OperationRecord } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { userOperations } from '../../app/run/recounts.ts';
@@ -12,14 +15,21 @@ import { amountAsked, changeVerb } from '../../ui/wording/phone-text.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 
+/** The parts of the app's state from which a run's summary is computed. */
 export type MeasuredRun = Pick<State, 'scenario' | 'summary' | 'showWholeRun'>;
 
 type Unserved = (typeof UNANSWERED)[number] | 'waiting';
 
-/** What became of the payments that the user made. `clients` are indices into the scenario's clients. */
+/**
+ * The outcome of the payments that the user made. `clients` are indices into the scenario's
+ * clients.
+ */
 export type PaymentsResult =
   | { readonly kind: Unserved | 'paid' | 'declined'; readonly clients: readonly number[] }
-  /** `byOthers` is the sum of the traffic's payments that were lost too. */
+  /**
+   * Confirmed payments were lost. `amount` is their sum, and `byOthers` is the sum of the
+   * background traffic's lost payments.
+   */
   | {
       readonly kind: 'lost';
       readonly clients: readonly number[];
@@ -30,7 +40,7 @@ export type PaymentsResult =
   | { readonly kind: 'overwrote'; readonly balance: number }
   /** Two overlapping payments took effect one after the other. */
   | { readonly kind: 'inTurn' }
-  /** Both were confirmed, on different sides of the partition that still stands. */
+  /** Two payments were confirmed on different sides of a partition that has not healed yet. */
   | { readonly kind: 'apart' };
 
 const RESULTS = { failed: 'refused', unknown: 'timedOut', declined: 'declined' } as const;
@@ -44,13 +54,17 @@ const sumOf = (payments: readonly OperationRecord[]): number =>
 const overlap = (a: OperationRecord, b: OperationRecord): boolean =>
   a.invokedIndex < b.finishedIndex && b.invokedIndex < a.finishedIndex;
 
-function areApart(run: MeasuredRun, payments: readonly OperationRecord[]) {
+function areOnDifferentSides(run: MeasuredRun, payments: readonly OperationRecord[]) {
   const since: Micros = run.summary.periods.at(-1)?.since ?? 0;
   const sides = payments.map(({ place }) => sideOfSite(run, run.scenario.sites[place]!.id));
   return new Set(sides).size > 1 && payments.every(({ invokedAt }) => invokedAt >= since);
 }
 
-/** The gravest result among the user's payments since the latest fault, or since its repair if there are any. Null without one. */
+/**
+ * Returns the worst outcome among the user's payments since the latest fault. If the user has paid
+ * since that fault was repaired, only those later payments count. Returns null if there is no
+ * payment to report.
+ */
 export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const { scenario, summary } = run;
   if (!hasPlainWallets(scenario) || focusOf(scenario).valueKind !== 'rupees') return null;
@@ -58,29 +72,30 @@ export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const own = userOperations(summary.operations).filter(isPayment);
   const isAfterRepair = own.some(({ invokedAt }) => invokedAt >= (window.until ?? Infinity));
   const since = isAfterRepair ? window.until! : window.since;
-  // A fault may strike a payment that is on its way.
+  // Also include a payment that was in flight when the fault began, and that then timed out.
   const payments = own.filter(
     ({ invokedAt, outcome, finishedAt }) =>
       invokedAt >= since || (outcome === 'unknown' && !isAfterRepair && finishedAt > since),
   );
   if (payments.length === 0) return null;
-  const latest = clientsOf(payments).map((one) =>
-    payments.findLast(({ client }) => client === one)!,
+  const latest = clientsOf(payments).map((payer) =>
+    payments.findLast(({ client }) => client === payer)!,
   );
   const [a, b] = latest;
   const haveRaced = latest.length === 2 && latest.every(isPaid) && overlap(a!, b!);
   const losses = new Map(summary.lostWrites.map((write) => [write.version, write]));
-  // A write that was rolled back is neither paid nor, while a live replica holds it, lost.
+  // Report nothing if a payment was rolled back. Such a payment has not been made, but it is not
+  // lost either while a live replica still holds it.
   if (payments.some(({ id }) => losses.get(id)?.cause === 'rollback')) return null;
   const lost = payments.filter(({ id }) => losses.has(id));
-  const isOfRace =
+  const isLostInRace =
     haveRaced &&
     lost.length === 1 &&
     latest.includes(lost[0]!) &&
     latest.some(({ id }) => id === losses.get(lost[0]!.id)!.replacedBy);
   const balance = a!.seen?.data;
   if (
-    isOfRace &&
+    isLostInRace &&
     (isAfterRepair || window.kind === 'run') &&
     typeof balance === 'number' &&
     balance === b!.seen?.data
@@ -97,10 +112,10 @@ export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
     return { kind: 'lost', clients: clientsOf(lost), amount: sumOf(lost), byOthers: sumOf(others) };
   }
   for (const [outcome, kind] of [...Object.entries(RESULTS), [null, 'waiting'] as const]) {
-    const those = latest.filter((payment) => payment.outcome === outcome);
-    if (those.length > 0) return { kind, clients: clientsOf(those) };
+    const matching = latest.filter((payment) => payment.outcome === outcome);
+    if (matching.length > 0) return { kind, clients: clientsOf(matching) };
   }
-  if (latest.length === 2 && areApart(run, latest)) return { kind: 'apart' };
+  if (latest.length === 2 && areOnDifferentSides(run, latest)) return { kind: 'apart' };
   if (haveRaced && summary.wholeRun.verdict === 'linearizable') return { kind: 'inTurn' };
   return { kind: 'paid', clients: clientsOf(latest) };
 }
@@ -110,37 +125,47 @@ const isPayment = ({ op }: OperationRecord): boolean =>
 
 const isPaid = ({ outcome }: OperationRecord): boolean => outcome === 'ok';
 
-/** What became of all requests. Like the dashboard's availability, it leaves out those sent to a replica that was down. */
+/**
+ * A summary of the outcomes of all requests. Like the dashboard's availability, it excludes
+ * requests sent to a replica that was down.
+ */
 export interface RequestsResult {
-  /** The ways in which requests went without an answer. */
+  /** The ways in which requests went unanswered, such as being refused or timing out. */
   readonly unserved: readonly (Unserved & NamedResult)[];
-  /** The one side of the partition on which they did, if there is one. */
+  /**
+   * The side of the partition on which requests went unanswered, if that happened on only one side.
+   */
   readonly side: ShownOutcomes['sides'][number] | undefined;
-  /** True if none was answered. */
+  /** True if no request was answered. */
   readonly isOutage: boolean;
   readonly hasDown: boolean;
   readonly hasAnomalies: boolean;
   readonly p50: Micros | null;
 }
 
-/** Null until a request has ended or is overdue. */
+/**
+ * Summarizes the outcomes of all requests. Returns null until at least one request has finished or
+ * is overdue.
+ */
 export function requestsResult(run: MeasuredRun): RequestsResult | null {
   const { scenario, summary, showWholeRun } = run;
   const outcomes = outcomesIn(summary, showWholeRun);
   const { requests, overdue, down, sides, anomalies, latency, availability } = outcomes;
   if (requests + overdue === 0) return null;
-  // A request that was never sent had waited behind another.
+  // Count a request that was never sent as waiting, because it was queued behind another request.
   const isWaiting = overdue + outcomes.notSent > 0 || outcomes.hasWaitingSide === true;
-  const short = sides.filter(({ answered, closed }) => answered < closed);
+  const sidesWithFailures = sides.filter(({ answered, closed }) => answered < closed);
   const isOutage = availability.answered === 0;
-  // Under traffic, the first requests to end are the quick refusals, or those of an election.
+  // With background traffic, wait for more requests before reporting an outage. The first requests
+  // to finish are quick refusals or those made during an election, so they are not representative.
   const hasTraffic = scenario.clients.some(({ workload }) => workload);
   if (isOutage && hasTraffic && requests + overdue < LEAST_FOR_OUTAGE) return null;
   const side =
-    short.length === 1 && !isOutage && !outcomes.hasWaitingSide && overdue + down === 0
-      ? short[0]
+    sidesWithFailures.length === 1 && !isOutage && !outcomes.hasWaitingSide && overdue + down === 0
+      ? sidesWithFailures[0]
       : undefined;
-  // The counts of refusals and timeouts include the requests to a replica that was down.
+  // The counts of refusals and timeouts include requests to a replica that was down. Check the
+  // availability, which excludes them, before reporting those counts.
   const hasUnanswered = availability.answered < availability.closed || isOutage;
   return {
     unserved: [

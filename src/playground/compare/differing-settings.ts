@@ -4,7 +4,10 @@ import { raftTiming } from '../../engine/internal.ts';
 import { duration } from '../../ui/text/format.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 
-/** What a column can set for itself, and its heading does not show anyway. The terms are English in every language. */
+/**
+ * Returns the settings that can differ between compared runs and that a column's heading does not
+ * already show. The keys are labels, which stay in English in every language.
+ */
 function settingsOf(state: State): Readonly<Record<string, string>> {
   const { raft, quorum = 'strict' } = mainService(state.scenario);
   const mode = currentMode(state);
@@ -13,7 +16,10 @@ function settingsOf(state: State): Readonly<Record<string, string>> {
   return { 'election timeout': duration(electionTimeoutMin), heartbeat: duration(heartbeat) };
 }
 
-/** Lists the settings in which a run differs from another of the same mode. */
+/**
+ * Returns a text such as ", heartbeat 50 ms" that lists the settings in which the run `own` differs
+ * from another compared run of the same mode.
+ */
 export const differingSettings = (own: State, all: readonly State[]): string =>
   Object.entries(settingsOf(own))
     .filter(([name, value]) => all.some((other) => (settingsOf(other)[name] ?? value) !== value))

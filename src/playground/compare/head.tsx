@@ -32,7 +32,8 @@ export function ComparisonHeader(props: {
   const stepCaption = useScreen((state) => state.captionOverride);
   // Captions describe the first compared run only, so they are prefixed with its name.
   const first = useAcrossRuns((apps) => stepCaption && systemNames(shell, statesOf(apps))[0]);
-  // A difference is the modes' doing only if the runs have the same interventions and seed.
+  // The headline attributes differences in outcome to the modes, which is valid only if the runs
+  // have the same interventions and seed.
   const comparable = differences.systems && !differences.interventions && !differences.seeds;
   const headline = useAcrossRuns(
     useMemo(
@@ -48,7 +49,7 @@ export function ComparisonHeader(props: {
     const here = app.store.getState();
     const beside = statesOf(app.comparedApps());
     const shown = [here, ...beside].map((state) => optionInForce(choices, state));
-    const option = choices.options.find((each) => !shown.includes(each)) ?? choices.options.at(-1)!;
+    const option = choices.options.find((candidate) => !shown.includes(candidate)) ?? choices.options.at(-1)!;
     actions.compare([...beside, runUnder(here, choices, option)]);
   };
   const isHeadline = stepCaption === null && headline !== null;

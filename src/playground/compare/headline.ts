@@ -1,4 +1,10 @@
-/** The one sentence above the compared runs: what differs for the customers. */
+/**
+ * Builds the headline above the compared runs, which says how the outcome for the clients differs
+ * between them.
+ *
+ * Each run is described by one clause. The clauses are about the user's own payments if those
+ * differ, and otherwise about all requests. Runs with the same clause share a sentence.
+ */
 import { isSafeguardBug } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { State } from '../../app/state/state.ts';
@@ -14,10 +20,10 @@ import { outcomesIn } from '../../worker/shared/metrics.ts';
 import { missOnScreen } from '../../ui/wording/miss-text.ts';
 import { latencyNote } from '../../ui/wording/latency.ts';
 
-type Named = MeasuredRun & Pick<State, 'run' | 'mode' | 'seekStatus' | 'fatalError'>;
+type ComparedRun = MeasuredRun & Pick<State, 'run' | 'mode' | 'seekStatus' | 'fatalError'>;
 type Words = ShellContext['words'];
 
-function paymentsClause(words: Words, { payments }: CompareMessages, run: Named): string | null {
+function paymentsClause(words: Words, { payments }: CompareMessages, run: ComparedRun): string | null {
   const result = paymentsResult(run);
   if (!result) return null;
   if (result.kind === 'overwrote') return payments.overwrote({ balance: rupees(result.balance) });
@@ -36,7 +42,7 @@ function paymentsClause(words: Words, { payments }: CompareMessages, run: Named)
 function requestsClause(
   words: Words,
   { requests: text }: CompareMessages,
-  run: Named,
+  run: ComparedRun,
   showsLatency: boolean,
 ): string | null {
   const result = requestsResult(run);
@@ -58,17 +64,23 @@ function requestsClause(
   });
 }
 
-/** Shares of answered requests that are closer than this may differ by chance. */
-const CLEAR_GAP = 0.15;
+/**
+ * The difference between two runs' shares of answered requests up to which the difference is put
+ * down to chance.
+ */
+const SIGNIFICANT_SHARE_GAP = 0.15;
 
-/** Counts the answers of runs that fail in the same way, but not equally often. Null if their shares are close. */
-function countClauses({ requests }: CompareMessages, runs: readonly Named[]): string[] | null {
+/**
+ * Returns one clause per run with its count of answered requests, for runs that fail in the same
+ * way but not equally often. Returns null if the shares of answered requests are too close.
+ */
+function countClauses({ requests }: CompareMessages, runs: readonly ComparedRun[]): string[] | null {
   const counts = runs.map(({ summary, showWholeRun }) => {
     const { availability, down } = outcomesIn(summary, showWholeRun);
     return [availability.answered, availability.closed + down, down] as const;
   });
   const shares = counts.map(([answered, sent]) => answered / sent);
-  return Math.max(...shares) - Math.min(...shares) > CLEAR_GAP
+  return Math.max(...shares) - Math.min(...shares) > SIGNIFICANT_SHARE_GAP
     ? counts.map(
         ([answered, sent, down]) =>
           requests.counted({ answered: count(answered), sent: count(sent) }) +
@@ -77,8 +89,8 @@ function countClauses({ requests }: CompareMessages, runs: readonly Named[]): st
     : null;
 }
 
-/** The parts of a run's state that the headline depends on. */
-export const headlineInputs = (state: Named): unknown[] => [
+/** Returns the parts of a run's state that the headline depends on. */
+export const headlineInputs = (state: ComparedRun): unknown[] => [
   state.run,
   state.scenario,
   state.mode,
@@ -88,15 +100,22 @@ export const headlineInputs = (state: Named): unknown[] => [
   state.fatalError,
 ];
 
-/** An injected bug would be taken for a property of its mode, unless the run's name tells of it. */
-const isComparable = ({ seekStatus, fatalError, scenario }: Named): boolean =>
+/**
+ * Returns true if a run is loaded and can be described in the headline. A run with an injected bug
+ * is excluded, because the bug's effect would be mistaken for a property of the mode. A disabled
+ * safeguard is allowed, because the run's name mentions it.
+ */
+const isComparable = ({ seekStatus, fatalError, scenario }: ComparedRun): boolean =>
   seekStatus !== 'blank' && fatalError === null && enabledBugs(scenario).every(isSafeguardBug);
 
 const differ = (clauses: readonly (string | null)[]): clauses is string[] =>
   !clauses.includes(null) && new Set(clauses).size > 1;
 
-/** Gives the label of the runs' medians once if it is the same for all, and otherwise after each run's name. */
-function latencyNotes(words: Words, runs: readonly Named[], names: readonly string[]): string[] {
+/**
+ * Returns the notes that qualify the runs' median latencies. If all runs have the same note, it is
+ * returned once. Otherwise each note is prefixed with its run's name.
+ */
+function latencyNotes(words: Words, runs: readonly ComparedRun[], names: readonly string[]): string[] {
   const notes = runs.map(({ scenario, summary, showWholeRun }) => {
     const note = latencyNote(words, scenario, outcomesIn(summary, showWholeRun));
     return note && words.latencyNotes.noted({ note });
@@ -105,37 +124,42 @@ function latencyNotes(words: Words, runs: readonly Named[], names: readonly stri
   return notes.flatMap((note, index) => (note ? `${names[index]} · ${note}` : []));
 }
 
-/** Tells of the user's own payments if they fared differently, and otherwise of all requests. Null until each run has one. */
+/**
+ * Returns the headline. It describes the user's own payments if their outcomes differ between the
+ * runs, and otherwise all requests. Returns null until every run has a request to describe.
+ */
 export function headlineOf(
   shell: Pick<ShellContext, 'system' | 'words'>,
   text: CompareMessages,
-  runs: readonly Named[],
+  runs: readonly ComparedRun[],
 ): string | null {
   if (!runs.every(isComparable)) return null;
   const { words } = shell;
-  // Latency is the difference only while everybody is answered.
+  // Compare latencies only if every run answers all of its requests.
   const showsLatency = runs.every((run) => requestsResult(run)?.unserved.length === 0);
   const own = runs.map((run) => paymentsClause(words, text, run));
   const all = runs.map((run) => requestsClause(words, text, run, showsLatency));
   const clauses: (string | null)[] =
     [own, all].find(differ) ?? (all.includes(null) ? null : countClauses(text, runs)) ?? all;
   const names = systemNames(shell, runs);
-  // A fault that missed makes a second difference between the runs, so it comes first.
+  // Mention first any fault that missed its target in a run, because the runs then differ in more
+  // than their mode.
   const misses = runs.flatMap((run, index) => {
     const miss = missOnScreen(words, run);
     return miss === null ? [] : `${names[index]}: ${miss}`;
   });
   if (clauses.includes(null)) return misses.join(' ') || null;
   const sentences = [...new Set(clauses)].map((clause) => {
-    const those = list(
+    const runNames = list(
       names.filter((_, index) => clauses[index] === clause),
       words.and,
     );
-    // The name of a strategy, or of a mode with its layout, is a phrase, which does not fit into a sentence.
+    // The name of a strategy, or of a mode with its layout, is a whole phrase. `isPhrase` selects a
+    // wording that does not embed the name in a sentence.
     return text.under({
-      names: those,
+      names: runNames,
       clause: clause!,
-      isPhrase: shell.system !== undefined || those.includes('·'),
+      isPhrase: shell.system !== undefined || runNames.includes('·'),
     });
   });
   const notes = showsLatency && clauses === all ? latencyNotes(words, runs, names) : [];

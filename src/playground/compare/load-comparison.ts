@@ -2,9 +2,9 @@ import { loadCompareMessages } from '../../ui/compare/text/load.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import type { Load } from '../../ui/kit/lazy.ts';
 
-type Kit = { readonly text: CompareMessages } & typeof import('./comparison-view.tsx');
+type ComparisonModule = { readonly text: CompareMessages } & typeof import('./comparison-view.tsx');
 
-export const loadComparisonView: Load<Kit> = async (language) => {
+export const loadComparisonView: Load<ComparisonModule> = async (language) => {
   const [text, parts] = await Promise.all([
     loadCompareMessages(language),
     import('./comparison-view.tsx'),

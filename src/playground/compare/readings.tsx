@@ -8,7 +8,10 @@ import { useReadings } from '../../ui/systems/system.ts';
 import { ColumnValue, useColumns } from '../../ui/systems/columns.tsx';
 import './readings.css';
 
-/** The columns of a system's table, under the compared run that `runName` names. */
+/**
+ * Lists the metrics ("readings") that a modelled system defines for its results table, as measured
+ * in one compared run. `runName` is that run's name.
+ */
 export function RunReadings({ runName }: { readonly runName: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
@@ -17,7 +20,7 @@ export function RunReadings({ runName }: { readonly runName: string }) {
   const columns = useColumns().filter(({ reading }) => Object.hasOwn(readings, reading));
   const rows = columns.length > 0 ? columns : usual;
   const measured = useReadings(readingsOfColumns(rows), readings);
-  // During a seek, keep showing the last measured figures, dimmed.
+  // During a seek, keep showing the last measured values, dimmed.
   const [last, setLast] = useState(measured);
   if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);
   const values = measured ?? last;

@@ -16,7 +16,7 @@ interface ComparisonResultProps {
   readonly showsRunName?: boolean;
 }
 
-/** The live metrics of one of the compared runs. */
+/** Shows the live metrics of one of the compared runs. */
 export function ComparisonResult({ text, index, showsRunName = false }: ComparisonResultProps) {
   const words = useMessages();
   const { name } = useRunName();

@@ -1,4 +1,4 @@
-/** The requests that the user can send to all compared runs at once, in the bottom bar. */
+/** The buttons in the bottom bar that send a request to all compared runs at once. */
 import { isPlayground } from '../../app/state/destinations.ts';
 import { Button } from '../../ui/kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../ui/kit/context.ts';
@@ -20,7 +20,11 @@ function useShownClients(): readonly string[] {
   );
 }
 
-/** A playground's bar has only the payments. Its other requests, and the amounts, are in the bar's menu. */
+/**
+ * Shows the request buttons, in the bottom bar or in its menu. For a playground run, the bar has
+ * only the payment buttons, and the menu has all requests and the amounts. For any other run, the
+ * bar has all requests.
+ */
 export function SharedRequests(props: {
   readonly text: CompareMessages;
   readonly isInMenu: boolean;

@@ -2,8 +2,11 @@ import { startTransition, useEffect, useState } from 'react';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
 
 /**
- * `turn` counts one step for each commit, so that each run's figures and map are mounted in a task of their own.
- * `hasArrived` turns true once all are mounted and loaded, and stays so.
+ * Spreads the mounting of the compared runs over several renders, so that no single task blocks the
+ * page for long.
+ *
+ * `turn` increases by one with each React commit, and each step mounts one run's metrics or map.
+ * `hasArrived` becomes true once all runs are mounted and loaded, and then stays true.
  */
 export function useArrival(runCount: number) {
   const last = 2 * runCount;

@@ -11,9 +11,12 @@ import { useOptions } from './fields.tsx';
 import { AddButton } from './folds.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
-const OWN = '';
+const CUSTOM_PLACE = '';
 
-/** The focus stays on the button, so that each further place takes one press. */
+/**
+ * Shows a select and a button for adding a site to the draft. The focus stays on the button, so
+ * that each further site can be added with one press.
+ */
 export function AddPlace() {
   const words = useMessages();
   const { editor, draft, text } = useEditor();
@@ -22,7 +25,7 @@ export function AddPlace() {
   const [added, setAdded] = useState('');
   const isHere = (id: string) => draft.sites.some((site) => readAlike(site.id, id, words.places));
   const known = useMemo(() => knownPlaces(), []).filter(({ id }) => !isHere(id));
-  const chosen = picked ?? suggestedPlace(draft) ?? OWN;
+  const chosen = picked ?? suggestedPlace(draft) ?? CUSTOM_PLACE;
   const add = () => {
     const site = known.find(({ id }) => id === chosen) ?? ownPlace(draft);
     editor.edit(null, (now) => withPlace(now, site));
@@ -36,7 +39,7 @@ export function AddPlace() {
         {text.add.which}
         <Select
           value={chosen}
-          options={[[OWN, text.add.own], ...options(known)]}
+          options={[[CUSTOM_PLACE, text.add.own], ...options(known)]}
           onChange={setPicked}
         />
       </label>

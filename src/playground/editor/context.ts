@@ -13,7 +13,7 @@ export interface EditorContextValue {
   readonly text: EditorMessages;
   readonly textContext: ProblemTextContext;
   readonly problems: readonly Problem[];
-  /** Warnings: the draft can run, but probably not as intended. */
+  /** Warnings about a draft that can run, but probably not as the user intended. */
   readonly warnings: readonly ScenarioWarning[];
   /** Shows why a file could not be opened, until the draft changes. Null clears the message. */
   readonly setOpenError: (reason: string | null) => void;

@@ -11,8 +11,9 @@ import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import { useAppend } from './topology-sections.tsx';
 
 /** The scenario's first nine named partitions can be triggered with the keys 1 to 9. */
-const KEYS = 9;
+const SHORTCUT_COUNT = 9;
 
+/** Shows the editor's section for the scenario's predefined network partitions. */
 export function NamedCuts() {
   const words = useMessages();
   const { draft, text } = useEditor();
@@ -28,7 +29,7 @@ export function NamedCuts() {
             key={i}
             path={`cuts.${i}`}
             title={cutName(words, cut.id)}
-            detail={i < KEYS ? text.byKey({ shortcutKey: String(i + 1), cables }) : cables}
+            detail={i < SHORTCUT_COUNT ? text.byKey({ shortcutKey: String(i + 1), cables }) : cables}
             removeFrom={(now) => removeEntity(now, 'cut', cut.id)}
           >
             <Cut index={i} cut={cut} />

@@ -13,6 +13,10 @@ import { ANNOUNCED } from '../../ui/kit/announced.ts';
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
 
+/**
+ * Shows the buttons that save the draft as a JSON file and open a file, with a link to the file's
+ * schema.
+ */
 export function Documents() {
   const { editor, draft, text, textContext, problems, setOpenError } = useEditor();
   const { work } = useShell().app;
@@ -35,7 +39,7 @@ export function Documents() {
         <FileButton onFile={open}>{text.open}</FileButton>
       </div>
       <p className="second">
-        {/* Opens in a new tab, so that the draft is not lost. */}
+        {/* Open the schema in a new tab, so that the draft is not lost. */}
         <a href="scenario.schema.json" target="_blank" rel="noreferrer">
           {text.schema}
         </a>

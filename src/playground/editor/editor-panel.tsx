@@ -1,3 +1,9 @@
+/**
+ * The page on which the user builds a scenario: a map of the sites, a form with one section for
+ * each list of the scenario, and a footer with the validation problems. The scenario being edited
+ * is called the draft.
+ */
+
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
@@ -33,7 +39,7 @@ import { Timeline } from './timeline-part.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 import './editor.css';
 
-const MOST_LISTED = 8;
+const MAX_LISTED_PROBLEMS = 8;
 
 export function EditorPanel() {
   const strings = usePanelChunk(loadEditor);
@@ -136,7 +142,8 @@ function Footer({ openError }: { readonly openError: string | null }) {
     ...wrong.map((problem) => [problem, draftProblemText(textContext, draft, problem)] as const),
     ...warnings.map((warning) => [warning, scenarioWarningText(textContext, warning)] as const),
   ];
-  // Run it goes with the page, so it hands the focus to the run's controls.
+  // The Run button is unmounted with this page, so move the focus to the run's controls after it
+  // has been pressed.
   const hasRun = useRef(false);
   useEffect(
     () => () => {
@@ -154,7 +161,7 @@ function Footer({ openError }: { readonly openError: string | null }) {
   const canUndo = useEditing(({ undoStack }) => undoStack.length > 0);
   const canRedo = useEditing(({ redoStack }) => redoStack.length > 0);
   const removedDependents = useEditing((editing) => editing.removedDependents);
-  const along = Object.entries(removedDependents).map(([what, count]) =>
+  const alsoRemoved = Object.entries(removedDependents).map(([what, count]) =>
     strings.counts[what as keyof typeof removedDependents]({ count }),
   );
   return (
@@ -166,11 +173,11 @@ function Footer({ openError }: { readonly openError: string | null }) {
       )}
       <p className="edit-state" {...ANNOUNCED}>
         {isEmpty ? strings.lacks.place : state}
-        {along.length > 0 && ` ${strings.wentToo({ alsoRemoved: list(along, words.and) })}`}
+        {alsoRemoved.length > 0 && ` ${strings.wentToo({ alsoRemoved: list(alsoRemoved, words.and) })}`}
       </p>
       {!isEmpty && messages.length > 0 && (
         <ul className="plain-list edit-wrong-list" aria-label={strings.wrong}>
-          {messages.slice(0, MOST_LISTED).map(([{ path, kind }, text]) => (
+          {messages.slice(0, MAX_LISTED_PROBLEMS).map(([{ path, kind }, text]) => (
             <li key={`${path} ${kind}`}>
               <LinkButton
                 data-odd={wrong.length > 0 ? undefined : ''}
@@ -214,7 +221,7 @@ function FocusRequestedField() {
     const within = steps.map((_, n) => steps.slice(0, steps.length - n).join('.'));
     const field = [...within, sectionOf(pathToFocus)]
       .map((path) => document.getElementById(fieldId(path)))
-      .find((each) => each !== null);
+      .find((element) => element !== null);
     field?.focus();
     field?.scrollIntoView({ block: 'center' });
     editor.clearPathToFocus();

@@ -18,6 +18,7 @@ export const fieldId = (path: string): string => `edit-${path}`;
 const stepsOf = (path: string): (string | number)[] =>
   path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step));
 
+/** Returns the draft's value at a dotted path such as `hosts.0.site`. */
 export function useValue(path: string): unknown {
   const { draft } = useEditor();
   return stepsOf(path).reduce<unknown>(
@@ -26,7 +27,10 @@ export function useValue(path: string): unknown {
   );
 }
 
-/** Returns a field setter; `undefined` removes the field. Consecutive `typing` edits are undone together. */
+/**
+ * Returns a function that sets the draft's value at a path. A value of `undefined` removes the
+ * field. Consecutive edits with `typing` set are undone together.
+ */
 export function useSet(): (path: string, value: unknown, typing?: boolean) => void {
   const { editor } = useEditor();
   return (path, value, typing = false) =>
@@ -35,8 +39,8 @@ export function useSet(): (path: string, value: unknown, typing?: boolean) => vo
 
 function useProblem(path: string, within: boolean) {
   const { draft, textContext, problems, warnings } = useEditor();
-  const isHere = (each: { readonly path: string }): boolean =>
-    each.path === path || (within && each.path.startsWith(`${path}.`));
+  const isHere = (issue: { readonly path: string }): boolean =>
+    issue.path === path || (within && issue.path.startsWith(`${path}.`));
   const problem = problems.find(isHere);
   const warning = warnings.find(isHere);
   if (problem) return { text: draftProblemText(textContext, draft, problem), isWrong: true };
@@ -83,7 +87,10 @@ interface FieldProps {
   readonly optional?: boolean;
 }
 
-/** An input with its label and validation message. All edits until blur are undone together. */
+/**
+ * Renders an input with its label and validation message. All edits until the input loses the focus
+ * are undone together.
+ */
 export function InputField({ path, label, ...input }: FieldProps & ComponentProps<'input'>) {
   const { editor } = useEditor();
   const { aria, note } = useFieldValidation(path);
@@ -127,7 +134,8 @@ export function EditorNumberField({
         hasOwnError
         value={Number.isFinite(value) ? Number(shownIn(unit, Number(value))) : null}
         onChange={(number) => set(path, fromUnit(unit, number), true)}
-        // The draft's validation reports NaN, with its other problems.
+        // Store NaN for an empty or invalid input, so that the draft's validation reports it with
+        // the other problems.
         onEmpty={() => set(path, optional ? undefined : Number.NaN, true)}
         onInvalid={() => set(path, Number.NaN, true)}
         onBlur={editor.endUndoStep}
@@ -180,7 +188,8 @@ export function NameField({
     if (typed !== null) editor.rename(entity, typed, shownAs);
     setTyped(null);
   };
-  // The browser's Back removes the input without a blur event.
+  // Commit the name when the page changes, because the browser's Back button removes the input
+  // without a blur event.
   const { store } = useShell().app;
   useEffect(() => store.subscribe(({ page }, before) => page !== before.page && commit()));
   return (
@@ -211,7 +220,10 @@ export function useOptions(nameOf = placeName) {
       .map((id) => [id, nameOf(words, id)]);
 }
 
-/** A select. A value that is not among the options is still shown, so that the user can see the error. */
+/**
+ * Renders a select for the field at `path`. A value that is not among the options is still shown,
+ * so that the user can see the error.
+ */
 export function ChoiceField(props: {
   readonly path: string;
   readonly label: string;
@@ -227,7 +239,7 @@ export function ChoiceField(props: {
   const { aria, note } = useFieldValidation(props.path);
   const value =
     props.value ?? (typeof here === 'string' || typeof here === 'number' ? String(here) : '');
-  const known = props.options.some(([each]) => each === value);
+  const known = props.options.some(([optionValue]) => optionValue === value);
   const options: readonly Option[] = known ? props.options : [[value, value], ...props.options];
   const choose = (chosen: string) => {
     if (props.onChoose) props.onChoose(chosen);
@@ -278,7 +290,7 @@ export function PicksField(props: {
             key={value}
             className="edit-choice"
             checked={props.chosen.includes(value)}
-            onChange={() => props.onChoose(picked(props, value))}
+            onChange={() => props.onChoose(toggleSelection(props, value))}
           >
             {label}
           </Checkbox>
@@ -290,12 +302,12 @@ export function PicksField(props: {
 }
 
 /** Toggles `value` in the selection, keeping the selection in the order of `options`. */
-function picked(
+function toggleSelection(
   { options, chosen }: { readonly options: readonly Option[]; readonly chosen: readonly string[] },
   value: string,
 ): readonly string[] {
-  if (chosen.includes(value)) return chosen.filter((each) => each !== value);
-  const rank = (each: string): number => options.findIndex(([option]) => option === each);
-  const next = chosen.findIndex((each) => rank(each) > rank(value));
+  if (chosen.includes(value)) return chosen.filter((selected) => selected !== value);
+  const rank = (wanted: string): number => options.findIndex(([option]) => option === wanted);
+  const next = chosen.findIndex((selected) => rank(selected) > rank(value));
   return chosen.toSpliced(next < 0 ? chosen.length : next, 0, value);
 }

@@ -13,7 +13,7 @@ type SectionName = keyof EditorMessages['sections'];
 
 function useErrorCount(paths: readonly string[]): number {
   const { problems, draft } = useEditor();
-  // An empty map has one thing to do, which the footer names.
+  // Count no errors in a draft without sites. The footer already asks the user to add a site.
   if (draft.sites.length === 0) return 0;
   return problems.filter(({ path }) =>
     paths.some((own) => path === own || path.startsWith(`${own}.`)),
@@ -107,7 +107,10 @@ export function CollapsibleItem(props: {
 
 export function AddButton(props: {
   readonly label: string;
-  /** What is missing, if nothing can be added. */
+  /**
+   * The kind of thing that the draft needs before an item can be added. If set, the button is
+   * disabled and a note explains why.
+   */
   readonly lacks?: keyof EditorMessages['lacks'] | false;
   readonly onAdd: () => void;
 }) {

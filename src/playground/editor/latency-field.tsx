@@ -10,7 +10,7 @@ import { shortTimes } from '../../ui/wording/units.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
 
-const NUMBERS = {
+const PARAMETERS_BY_KIND = {
   constant: ['micros'],
   uniform: ['min', 'max'],
   exponential: ['min', 'mean'],
@@ -18,16 +18,16 @@ const NUMBERS = {
   mixture: [],
 } as const;
 
-const NONE: LatencySpec = { kind: 'constant', micros: 16_000 };
+const DEFAULT_LATENCY: LatencySpec = { kind: 'constant', micros: 16_000 };
 
 export function LatencyField({ path, label }: { readonly path: string; readonly label: string }) {
   const { text } = useEditor();
   const set = useSet();
-  const latency = (useValue(path) as LatencySpec | undefined) ?? NONE;
-  const within = path.includes('.parts.');
+  const latency = (useValue(path) as LatencySpec | undefined) ?? DEFAULT_LATENCY;
+  const isMixturePart = path.includes('.parts.');
   // Do not offer a mixture distribution as a part of another mixture, since a single flat mixture is equivalent.
   const kinds = LATENCY_KINDS.filter(
-    (kind) => !within || kind !== 'mixture' || kind === latency.kind,
+    (kind) => !isMixturePart || kind !== 'mixture' || kind === latency.kind,
   );
   return (
     <fieldset className="edit-latency">
@@ -39,7 +39,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
         options={kinds.map((value) => [value, text.latencies[value]])}
         onChoose={(kind) => set(path, latencyAs(kind as LatencySpec['kind'], latency))}
       />
-      {NUMBERS[latency.kind].map((name) => (
+      {PARAMETERS_BY_KIND[latency.kind].map((name) => (
         <EditorNumberField
           key={name}
           path={`${path}.${name}`}
@@ -49,7 +49,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
         />
       ))}
       {latency.kind === 'mixture' && <MixtureFields path={path} parts={latency.parts} />}
-      {!within && <LatencySummary path={path} latency={latency} />}
+      {!isMixturePart && <LatencySummary path={path} latency={latency} />}
     </fieldset>
   );
 }
@@ -87,7 +87,7 @@ function MixtureFields({ path, parts }: { readonly path: string; readonly parts:
       })}
       <AddButton
         label={text.add.part}
-        onAdd={() => set(`${path}.parts`, [...parts, { weight: 1, of: parts.at(-1)?.of ?? NONE }])}
+        onAdd={() => set(`${path}.parts`, [...parts, { weight: 1, of: parts.at(-1)?.of ?? DEFAULT_LATENCY }])}
       />
     </>
   );

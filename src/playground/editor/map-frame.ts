@@ -10,11 +10,9 @@ export interface GeoBounds {
 
 /** Size of the map in SVG units. */
 export const MAP = { width: 320, height: 220 } as const;
-/**
- * `LEAST` is half of the map's minimum extent, in degrees. `PADDING` is the margin around the sites, as a fraction of
- * their extent.
- */
-const LEAST = 0.03;
+/** Half of the map's minimum extent, in degrees. */
+const MIN_HALF_EXTENT = 0.03;
+/** The margin around the sites, as a fraction of their extent. */
 const PADDING = 0.3;
 
 export interface Place {
@@ -25,7 +23,7 @@ export interface Place {
 export const sitesWithCoordinates = ({ sites }: Scenario): Scenario['sites'] =>
   sites.filter(({ lon, lat }) => Number.isFinite(lon) && Number.isFinite(lat));
 
-/** Bounds that contain all places with padding and have the map's aspect ratio. */
+/** Returns bounds that contain all places with padding, and that have the map's aspect ratio. */
 export function frameAround(places: readonly Place[]): GeoBounds {
   const lons = places.map(({ lon }) => lon);
   const lats = places.map(({ lat }) => lat);
@@ -35,10 +33,10 @@ export function frameAround(places: readonly Place[]): GeoBounds {
   const south = Math.min(...lats);
   const north = Math.max(...lats);
   const middle = (south + north) / 2;
-  const lon = Math.max(LEAST, ((east - west) / 2) * (1 + PADDING));
-  const lat = Math.max(LEAST, ((north - south) / 2) * (1 + PADDING));
+  const lon = Math.max(MIN_HALF_EXTENT, ((east - west) / 2) * (1 + PADDING));
+  const lat = Math.max(MIN_HALF_EXTENT, ((north - south) / 2) * (1 + PADDING));
   // Correct for degrees of longitude getting shorter away from the equator.
-  const ratio = MAP.width / MAP.height / shrink(middle);
+  const ratio = MAP.width / MAP.height / longitudeScale(middle);
   const wide = Math.max(lon, lat * ratio);
   const high = wide / ratio;
   return {
@@ -49,11 +47,14 @@ export function frameAround(places: readonly Place[]): GeoBounds {
   };
 }
 
-const shrink = (lat: number): number => Math.max(0.05, Math.cos((lat * Math.PI) / 180));
+const longitudeScale = (lat: number): number => Math.max(0.05, Math.cos((lat * Math.PI) / 180));
 
-/** In degrees of latitude, on a flat map: enough to tell which place is nearer. */
+/**
+ * Returns the approximate distance between two places, in degrees of latitude. It treats the earth
+ * as flat, which is accurate enough to find the nearer of two places.
+ */
 export const distance = (a: Place, b: Place): number =>
-  Math.hypot((a.lon - b.lon) * shrink((a.lat + b.lat) / 2), a.lat - b.lat);
+  Math.hypot((a.lon - b.lon) * longitudeScale((a.lat + b.lat) / 2), a.lat - b.lat);
 
 export const shows = ({ west, south, east, north }: GeoBounds, { lon, lat }: Place): boolean =>
   lon > west && lon < east && lat > south && lat < north;
@@ -67,7 +68,10 @@ export function pointOf(frame: GeoBounds, { lon, lat }: Place): { x: number; y: 
 
 const rounded = (degrees: number): number => Math.round(degrees * 10_000) / 10_000;
 
-/** Coordinates of a map point, clamped to the globe and rounded to four decimals (about ten metres). */
+/**
+ * Returns the coordinates of a point on the map, clamped to the globe and rounded to four decimals
+ * (about ten metres).
+ */
 export function placeAt(frame: GeoBounds, x: number, y: number): Place {
   const lon = frame.west + (x / MAP.width) * (frame.east - frame.west);
   const lat = frame.north - (y / MAP.height) * (frame.north - frame.south);
@@ -77,6 +81,7 @@ export function placeAt(frame: GeoBounds, x: number, y: number): Place {
   };
 }
 
+/** Returns the SVG path of those coastline polygons (`rings`) that overlap `frame`. */
 export function landPath(
   frame: GeoBounds,
   rings: readonly (readonly (readonly [number, number])[])[],

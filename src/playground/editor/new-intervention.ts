@@ -31,7 +31,8 @@ export const EDITOR_INTERVENTION_KINDS = [
 ] as const satisfies readonly Intervention['kind'][];
 export type EditorInterventionKind = (typeof EDITOR_INTERVENTION_KINDS)[number];
 
-function leftCut({ timeline }: Scenario): string[] {
+/** Returns the ids of the links that are still cut at the end of the timeline. */
+function linksCutAtEnd({ timeline }: Scenario): string[] {
   const cut = new Set<string>();
   for (const intervention of timeline.toSorted((a, b) => a.at - b.at)) {
     if (intervention.kind === 'cut') for (const id of intervention.fibres) cut.add(id);
@@ -58,10 +59,13 @@ function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
 /** Suggests the next intervention: a heal if links are cut, else a cut, or a crash if there are no links. */
 export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
   if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
-  return defaultIntervention(draft, leftCut(draft).length > 0 ? 'heal' : 'cut', at);
+  return defaultIntervention(draft, linksCutAtEnd(draft).length > 0 ? 'heal' : 'cut', at);
 }
 
-/** A default intervention of `kind`, or null if the draft lacks the hosts, links or clients that it needs. */
+/**
+ * Returns a default intervention of `kind`, or null if the draft lacks the hosts, links or clients
+ * that it needs.
+ */
 export function defaultIntervention(
   draft: Scenario,
   kind: EditorInterventionKind,
@@ -77,7 +81,7 @@ export function defaultIntervention(
       return fibre === undefined ? null : { kind, at, fibres: [...fibres] };
     }
     case 'heal': {
-      const cut = leftCut(draft);
+      const cut = linksCutAtEnd(draft);
       return fibre === undefined ? null : { kind, at, fibres: cut.length > 0 ? cut : [fibre] };
     }
     case 'storm':
@@ -142,7 +146,7 @@ function defaultClientIntervention(
   if (!phone || !service) return null;
   if (kind === 'move') {
     const hosts = hostsInEveryStrategy(draft, phone.service);
-    const host = hosts.find((each) => each !== phone.host) ?? hosts[0];
+    const host = hosts.find((candidate) => candidate !== phone.host) ?? hosts[0];
     return host === undefined ? null : { kind, at, client: phone.id, host };
   }
   if (kind !== 'message' && kind !== 'invoke') return { kind, at, client: phone.id };

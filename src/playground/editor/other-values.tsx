@@ -1,10 +1,15 @@
-/** Lists the values that a run, and so a verdict, depends on but that the form has no field for. */
+/**
+ * Lists, read-only, the scenario's values that affect a run but have no field in the editor's form.
+ */
 import { scenarioModelCard } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { useEditor } from './context.ts';
 import { CollapsibleSection } from './folds.tsx';
 
-/** The names that have a field or a section, or that only describe the scenario. */
+/**
+ * The fields to leave out of the list, for each part of the scenario. They have an input or a
+ * section in the form, or they only describe the scenario.
+ */
 const SHOWN = {
   scenario:
     'version name duration detectionDelay sites fibres hosts services clients crowd cuts timeline system strategies',

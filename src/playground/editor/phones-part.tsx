@@ -123,7 +123,10 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
   );
 }
 
-/** A new workload for a client: one request every 1.2 to 2 s, starting after the first leader election. */
+/**
+ * Returns a new workload for a client: one request every 1.2 to 2 s, starting after the first
+ * leader election.
+ */
 const defaultWorkload = (keys: string[]): Workload => ({
   kind: 'open-loop',
   gapMin: 1_200_000,

@@ -28,7 +28,7 @@ export function Services() {
   const all = Object.entries(draft.services);
   const add = () => {
     const id = freshId(
-      all.map(([each]) => ({ id: each })),
+      all.map(([serviceId]) => ({ id: serviceId })),
       'service',
     );
     const hosts = draft.hosts.map((host) => host.id);
@@ -64,7 +64,8 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
   const { editor, draft, text } = useEditor();
   const places = useOptions();
   const path = `services.${id}`;
-  // This form has no field for a protocol's code.
+  // Offer the `custom` mode only if the service already uses it or has code for it, because this
+  // form has no field for a protocol's code.
   const modes = SERVICE_MODES.filter(
     (mode) => mode !== 'custom' || mode === settings.mode || 'custom' in settings,
   );
@@ -142,11 +143,11 @@ function QuorumFields({
         unit="none"
         optional
       />
-      {(['write', 'read'] as const).map((each) => (
+      {(['write', 'read'] as const).map((operation) => (
         <ChoiceField
-          key={each}
-          path={`${path}.${each}`}
-          label={text.fields[each]}
+          key={operation}
+          path={`${path}.${operation}`}
+          label={text.fields[operation]}
           options={levels}
           parse={read}
         />
@@ -171,7 +172,7 @@ function Wallets({ id, settings }: { readonly id: string; readonly settings: Ser
   const keys = Object.keys(settings.initial);
   const add = () => {
     const key = freshId(
-      keys.map((each) => ({ id: each })),
+      keys.map((existing) => ({ id: existing })),
       'wallet',
     );
     editor.edit(null, (now) => withValue(now, ['services', id, 'initial', key], 600));

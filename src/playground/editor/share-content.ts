@@ -4,6 +4,10 @@ import type { App } from '../../app/state/app.ts';
 import type { PageContent } from '../../ui/kit/feature.ts';
 import { editorOf, editorProblems } from './state/editing.ts';
 
+/**
+ * Returns what Share offers while the editor is open: the draft as a file and, if the draft is
+ * valid and small enough, as a link.
+ */
 export function shareContent(app: App): PageContent {
   const editing = editorOf(app).store.getState();
   const file = { name: 'scenario.json', text: draftText(editing.draft) };

@@ -23,9 +23,10 @@ import {
 import type { GeoBounds } from './map-frame.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
-/** `STEP` is how far an arrow key moves a site, in SVG units. With Shift, the step is multiplied by `FAR`. */
+/** How far an arrow key moves a site, in SVG units. */
 const STEP = 4;
-const FAR = 5;
+/** The factor by which Shift multiplies `STEP`. */
+const SHIFT_STEP_FACTOR = 5;
 const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
@@ -34,7 +35,7 @@ const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
 };
 
 /** How far the pointer must move, in SVG units, before a press becomes a drag. */
-const SLOP = 4;
+const DRAG_THRESHOLD = 4;
 
 interface SiteDrag {
   readonly pressPoint: { readonly x: number; readonly y: number };
@@ -48,7 +49,10 @@ const AS_GROUP = { role: 'group' } as const;
 type Rings = readonly (readonly LonLat[])[];
 const COAST: Rings = MUMBAI.landRings.map(({ points }) => points);
 
-/** The land outline: Mumbai's coast or, for a scenario across India, the lazy-loaded country outline. */
+/**
+ * Returns the land outline: Mumbai's coast or, for a scenario across India, the lazy-loaded country
+ * outline.
+ */
 function useLand(draft: Scenario): Rings {
   const across = isAcrossIndia(draft);
   const [country, setCountry] = useState<Rings>([]);
@@ -64,7 +68,10 @@ function useLand(draft: Scenario): Rings {
   return across ? country : COAST;
 }
 
-/** Keeps a draft's bounds while all sites fit inside, so that adding or dragging a site does not move the map. */
+/**
+ * Returns the map's bounds, and a function that refits them to the sites. The bounds stay unchanged
+ * while all sites fit inside, so that adding or dragging a site does not move the map.
+ */
 function useFrame(): readonly [GeoBounds, () => void] {
   const { editor, draft } = useEditor();
   const places = sitesWithCoordinates(draft);
@@ -82,7 +89,11 @@ function pointerIn(svg: SVGSVGElement | null, { clientX, clientY }: MouseEvent) 
   return { x: (clientX - (box?.left ?? 0)) * scale, y: (clientY - (box?.top ?? 0)) * scale };
 }
 
-function legible(
+/**
+ * Returns the ids of the sites whose labels can be shown without overlapping. Earlier sites take
+ * precedence.
+ */
+function nonOverlappingLabels(
   points: readonly (readonly [id: string, at: { readonly x: number; readonly y: number }])[],
 ): ReadonlySet<string> {
   const shown: (typeof points)[number][] = [];
@@ -105,7 +116,7 @@ export function SiteMap() {
   const points = new Map(
     sitesWithCoordinates(draft).map((site) => [site.id, pointOf(frame, site)]),
   );
-  const named = legible([...points]);
+  const named = nonOverlappingLabels([...points]);
   const announce = (id: string, lon: number, lat: number) => {
     const place = placeName(words, id);
     setAnnouncement(text.map.at({ place, lon: lon.toFixed(4), lat: lat.toFixed(4) }));
@@ -191,7 +202,7 @@ function SiteHandle(props: {
     );
     props.announcePosition(site.id, lon, lat);
   };
-  const take = (event: PointerEvent<SVGGElement>) => {
+  const startDrag = (event: PointerEvent<SVGGElement>) => {
     if (!event.isPrimary || event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const { x, y } = pointerIn(props.svgRef.current, event);
@@ -206,7 +217,7 @@ function SiteHandle(props: {
     const held = grip.current;
     if (!held || !event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const { x, y } = pointerIn(props.svgRef.current, event);
-    if (!held.dragged && Math.hypot(x - held.pressPoint.x, y - held.pressPoint.y) < SLOP) return;
+    if (!held.dragged && Math.hypot(x - held.pressPoint.x, y - held.pressPoint.y) < DRAG_THRESHOLD) return;
     held.dragged = true;
     const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));
     moveTo(keep(x + held.pointerOffset.x, MAP.width), keep(y + held.pointerOffset.y, MAP.height));
@@ -218,7 +229,7 @@ function SiteHandle(props: {
       {...AS_BUTTON}
       aria-label={text.map.place({ place: name })}
       transform={`translate(${at.x} ${at.y})`}
-      onPointerDown={take}
+      onPointerDown={startDrag}
       onPointerMove={drag}
       onLostPointerCapture={editor.endUndoStep}
       onClick={() => {
@@ -234,7 +245,7 @@ function SiteHandle(props: {
         }
         if (!arrow) return;
         event.preventDefault();
-        const far = STEP * (event.shiftKey ? FAR : 1);
+        const far = STEP * (event.shiftKey ? SHIFT_STEP_FACTOR : 1);
         moveTo(at.x + arrow[0] * far, at.y + arrow[1] * far);
       }}
     >

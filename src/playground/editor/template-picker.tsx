@@ -11,6 +11,9 @@ import type { Option } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
 import { draftOfRun } from './draft/of-run.ts';
 
+/**
+ * Shows the buttons that replace the draft with the scenario on screen, or with an empty scenario.
+ */
 export function StartButtons() {
   const { store } = useShell().app;
   const { editor, text } = useEditor();

@@ -23,7 +23,10 @@ import {
 
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
 
-/** The kind of request. 'act' is an operation specific to the key's data type. */
+/**
+ * Returns the kind of an intervention's request. 'act' is an operation specific to the key's data
+ * type.
+ */
 export function requestKindOf({ request }: Of<'invoke'>): 'check' | 'pay' | 'add' | 'set' | 'act' {
   if (request.kind === 'check') return 'check';
   return request.change.kind === 'act' ? 'act' : requestVerb(request.change);
@@ -43,7 +46,7 @@ export function ClientInterventionFields({
   const service = client && draft.services[client.service];
   const choose = (id: string) =>
     editor.edit(null, (now) => {
-      const uses = now.clients.find((each) => each.id === id)?.service ?? '';
+      const uses = now.clients.find((candidate) => candidate.id === id)?.service ?? '';
       // The newly chosen client may use another service, so adjust the key and host to match.
       return repairServiceReferences(withValue(now, [...path.split('.'), 'client'], id), uses);
     });
@@ -146,7 +149,10 @@ function RequestFields(props: {
   );
 }
 
-/** The dropdown value of a data type's own operation. The prefix avoids clashes with built-in names such as `add`. */
+/**
+ * Returns the dropdown value for a data type's own operation. The prefix avoids clashes with
+ * built-in names such as `add`.
+ */
 const customOptionValue = (name: string): string => `act:${name}`;
 
 const ownName = ({ ownActs }: EditorMessages, name: string): string =>

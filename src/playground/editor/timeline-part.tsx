@@ -252,7 +252,10 @@ function HostPairFields({
   );
 }
 
-/** Returns a host pair that is not in `pairs`, preferably the last pair reversed. Null if there is none. */
+/**
+ * Returns a pair of hosts that is not in `pairs`, preferably the last pair reversed. Returns null
+ * if every pair is taken.
+ */
 function freePair(
   hosts: readonly string[],
   pairs: readonly (readonly [string, string])[],

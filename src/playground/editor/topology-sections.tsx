@@ -56,7 +56,10 @@ export function Sites() {
   );
 }
 
-/** "15–17 ms" for a bounded latency, otherwise its median. Empty if the latency is invalid. */
+/**
+ * Formats a latency as a range such as "15–17 ms" if it is bounded, and otherwise as its median.
+ * Returns '' if the latency is invalid.
+ */
 function latencyText(text: EditorMessages, latency: LatencySpec): string {
   const { least, median } = typicalOf(latency);
   if (!Number.isFinite(median)) return '';
@@ -65,8 +68,11 @@ function latencyText(text: EditorMessages, latency: LatencySpec): string {
   return text.about({ approximateDuration: shortTime(median) });
 }
 
-/** Two sites that have no link yet, preferring the newest site. */
-function unjoined({ sites, fibres }: Scenario): readonly [string, string] | null {
+/**
+ * Returns two sites that have no link between them yet, preferring the newest site. If all sites
+ * are linked, returns the first two. Returns null if there are fewer than two sites.
+ */
+function endsForNewLink({ sites, fibres }: Scenario): readonly [string, string] | null {
   for (const [i, b] of [...sites.entries()].toReversed()) {
     for (const a of sites.slice(0, i)) {
       const joins = (fibre: Fibre) => [fibre.a, fibre.b].every((end) => [a.id, b.id].includes(end));
@@ -82,7 +88,7 @@ export function Fibres() {
   const { draft, text } = useEditor();
   const append = useAppend();
   const places = useOptions()(draft.sites);
-  const ends = unjoined(draft);
+  const ends = endsForNewLink(draft);
   const add = () => ends && append('fibres', defaultLink(draft, ...ends));
   return (
     <CollapsibleSection

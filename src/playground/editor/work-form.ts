@@ -4,6 +4,10 @@ import { scenarioContent } from '../../app/my-work/scenario-content.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { editItem, editorOf } from './state/editing.ts';
 
+/**
+ * Tells My work how to open a saved topology or system in the editor, and how to import one from a
+ * file.
+ */
 export const workForm: WorkItemOpener = {
   kinds: ['topology', 'system'],
   open(app, item) {

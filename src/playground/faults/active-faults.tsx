@@ -18,7 +18,7 @@ interface ActiveFault {
   readonly endIntervention: UntimedIntervention | null;
 }
 
-function ofHosts({
+function hostFaults({
   textContext: { text, hostName, scenario },
   hosts,
 }: FaultPanelContext): ActiveFault[] {
@@ -56,7 +56,7 @@ function ofHosts({
   });
 }
 
-function ofCables({
+function linkFaults({
   textContext: { text, words, scenario },
   summary,
 }: FaultPanelContext): ActiveFault[] {
@@ -92,7 +92,7 @@ function ofCables({
   });
 }
 
-function ofPairs({
+function hostPairFaults({
   textContext: { text, hostName },
   summary,
   hosts,
@@ -118,7 +118,7 @@ function ofPairs({
   ];
 }
 
-function ofPhones({
+function movedClients({
   textContext: { text, words, scenario, hostName },
   summary,
 }: FaultPanelContext): ActiveFault[] {
@@ -140,7 +140,7 @@ function ofPhones({
   });
 }
 
-function ofMessages({ textContext, summary }: FaultPanelContext): ActiveFault[] {
+function heldMessages({ textContext, summary }: FaultPanelContext): ActiveFault[] {
   const { message: text } = textContext.text;
   return Object.entries(summary.faults.messages?.held ?? {}).map(([id, message]) => ({
     key: `message ${id}`,
@@ -153,7 +153,7 @@ function ofMessages({ textContext, summary }: FaultPanelContext): ActiveFault[] 
 export function ActiveFaults({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { text } = faultPanel.textContext;
   const actions = useActions();
-  const broken = [ofHosts, ofCables, ofPairs, ofPhones, ofMessages].flatMap((find) =>
+  const broken = [hostFaults, linkFaults, hostPairFaults, movedClients, heldMessages].flatMap((find) =>
     find(faultPanel),
   );
   const endFault = (intervention: UntimedIntervention) =>

@@ -19,8 +19,11 @@ const STEPS: Readonly<Record<string, GridPosition>> = {
   ArrowDown: [1, 0],
 };
 
-/** The cell that an arrow key moves to, or null. Row 0 and column 0 are the header buttons. */
-function stepped(key: string, [row, column]: GridPosition, size: number): GridPosition | null {
+/**
+ * Returns the cell to which an arrow key moves the focus, or null at the grid's edge and for other
+ * keys. Row 0 and column 0 are the header buttons.
+ */
+function cellAfterKey(key: string, [row, column]: GridPosition, size: number): GridPosition | null {
   const step = STEPS[key];
   if (!step) return null;
   let next: GridPosition = [row + step[0], column + step[1]];
@@ -59,7 +62,7 @@ export function ConnectivityGrid(props: {
   const ids = hosts.map(({ host }) => host);
   const on = props.faultKind === 'block' ? summary.faults.blocked : summary.faults.held;
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = stepped(event.key, at, ids.length);
+    const next = cellAfterKey(event.key, at, ids.length);
     if (!next) return;
     event.preventDefault();
     grid.current?.querySelector<HTMLElement>(`[data-cell='${next.join(' ')}']`)?.focus();

@@ -16,7 +16,7 @@ const MILLI = 1000;
 /** Loss rates that the user can pick. A decent link loses at most 1%; at 50% a link is barely usable. */
 const LOSSES = [0, 0.01, 0.05, 0.2, 0.5] as const;
 const DELAYS = [0, 20 * MILLI, 100 * MILLI, 500 * MILLI] as const;
-const WHOLE = 100;
+const PERCENT = 100;
 
 export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { textContext, summary, intervene } = faultPanel;
@@ -62,7 +62,7 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
                 label={capital(cutName(words, cut.id))}
                 isDisabled={
                   !cut.oneWay &&
-                  cut.fibres.every((each) => summary.cutPositions[each] !== undefined)
+                  cut.fibres.every((fibreId) => summary.cutPositions[fibreId] !== undefined)
                 }
                 onPress={() => makeNamedCut(app, cut)}
               />
@@ -77,16 +77,16 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
           scenario.transport === 'datagram' ? text.cable.goneMeans : text.cable.lossMeans
         }
         presets={[...new Set([usual, ...LOSSES])]
-          .filter((of) => of >= usual)
-          .map((of) => [of, of === usual ? text.cable.lossUsual : share(of)])}
+          .filter((rate) => rate >= usual)
+          .map((rate) => [rate, rate === usual ? text.cable.lossUsual : share(rate)])}
         value={loss}
         customLabel={text.cable.lossBy}
         submitLabel={text.set}
         unit="percent"
-        scale={1 / WHOLE}
+        scale={1 / PERCENT}
         min={0}
-        max={WHOLE}
-        onSet={(of) => intervene(setIntervention('loss', fibre.id, of))}
+        max={PERCENT}
+        onSet={(rate) => intervene(setIntervention('loss', fibre.id, rate))}
       />
       <Presets
         key={`extra ${fibre.id}`}

@@ -71,7 +71,10 @@ function LoadedFaultsPanel({ text }: { readonly text: FaultMessages }) {
   );
 }
 
-/** Closes the panel as well, so that the caption can narrate the election. */
+/**
+ * Shows a button that crashes the Raft leader. The button also closes the panel, so that the user
+ * can read the captions about the election.
+ */
 function CrashLeader({ label }: { readonly label: string }) {
   const actions = useActions();
   const leader = useApp(({ summary }) => summary.leader);
@@ -91,7 +94,10 @@ function CrashLeader({ label }: { readonly label: string }) {
   );
 }
 
-/** Pays from the first phone on screen that may pay. */
+/**
+ * Shows a button that makes a payment one message at a time, from the first client on screen that
+ * is not read-only.
+ */
 function StepThroughPayment() {
   const { app } = useShell();
   const screen = useScreen((state) => state);

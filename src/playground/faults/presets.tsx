@@ -3,6 +3,10 @@ import { ToggleButton } from '../../ui/kit/buttons.tsx';
 import type { Option } from '../../ui/kit/inputs.tsx';
 import { NumberField } from '../../ui/kit/number-field.tsx';
 
+/**
+ * Lets the user set a number, either with one of the preset buttons or by typing a custom value.
+ * The typed value is multiplied by `scale`.
+ */
 export function Presets(props: {
   readonly legend: string;
   readonly description: string;

@@ -36,7 +36,7 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
     <>
       <RadioTiles
         legend={text.copy.which}
-        options={hosts.map((each) => [each.host, hostName(each.host)])}
+        options={hosts.map((status) => [status.host, hostName(status.host)])}
         chosen={host}
         onChoose={(chosen) =>
           screen.setState({ faultSelection: { ...faultSelection, host: chosen } })
@@ -92,7 +92,10 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
   );
 }
 
-/** Leadership controls for a service on this host. If several services have leaders, uses the displayed one. */
+/**
+ * Shows the buttons that make this host the leader of a service. If the host is in several services
+ * that have a leader, the service on screen is preferred.
+ */
 function Leadership({
   faultPanel,
   hostStatus,
@@ -131,7 +134,10 @@ function Leadership({
   );
 }
 
-/** A fault button. If `idle` (it would have no effect), it looks muted and explains why when pressed. */
+/**
+ * Shows a button that injects or repairs a fault. If `isDisabled` is set, the action would have no
+ * effect. The button then looks muted but can still be pressed, so that the app can explain why.
+ */
 export function FaultButton(props: {
   readonly label: string;
   readonly isDisabled: boolean;

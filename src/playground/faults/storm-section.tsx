@@ -8,14 +8,14 @@ import { capital } from '../../ui/wording/fault-text-context.ts';
 import { Button } from '../../ui/kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
 
-const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
+const STORM_DURATIONS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
 
 export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { textContext, summary } = faultPanel;
   const { text, words } = textContext;
   const { screen } = useShell();
   const actions = useActions();
-  const [duration, setLasts] = useState<number>(LASTS[1]);
+  const [duration, setDuration] = useState<number>(STORM_DURATIONS[1]);
   const stormy = Object.entries(summary.faults.fibres).filter(
     ([, { stormUntil }]) => stormUntil !== null,
   );
@@ -24,16 +24,17 @@ export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultP
       <p className="second">{text.weather.means}</p>
       <RadioTiles
         legend={text.weather.lasts}
-        options={LASTS.map((value) => [value, amount(value)])}
+        options={STORM_DURATIONS.map((value) => [value, amount(value)])}
         chosen={duration}
-        onChoose={setLasts}
+        onChoose={setDuration}
       />
       <div className="break-row">
         <Button
           onClick={() => {
             actions.openPanel(null);
             actions.dismissNotice();
-            // Wait a frame, or the closing panel would take the keyboard focus back from the storm tool.
+            // Start the storm tool one frame later. Otherwise the closing panel would take the
+            // keyboard focus away from the tool.
             requestAnimationFrame(() => screen.setState({ pendingStormDuration: duration }));
           }}
         >

@@ -22,7 +22,8 @@ export function InspectDrawer() {
   const { store } = useShell().app;
   const offer = useViews();
   const [first] = useState({ view: offer.view, isSeeWhy: store.getState().panel === 'why' });
-  // The first view opens with the drawer, so that the worker computes it while the page is laid out.
+  // Load the first view before rendering the drawer, so that both mount together and the worker
+  // computes the view's data while the page is laid out.
   const firstView = usePanelChunk(first.view.load);
   return text && firstView && <Drawer text={text} offer={offer} isSeeWhy={first.isSeeWhy} />;
 }
@@ -37,12 +38,13 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
   const id = useId();
   const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = offer;
   const at = tabs.indexOf(tab);
-  // Opened by See why, the drawer takes the whole of a phone's screen until the user chooses otherwise.
+  // If the drawer was opened with "See why", it starts expanded to the whole of a phone's screen.
+  // Null means that the current view decides.
   const [choice, setExpanded] = useState<boolean | null>(isSeeWhy || null);
   const isExplaining = useStore(inspectStoreOf(app), (state) => state.explainedRequest !== null);
   const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');
   useBack();
-  // At a high zoom the drawer is part of the page, below the fold.
+  // At a high zoom level the drawer is in the page flow below the fold, so scroll it into view.
   const drawer = useRef<HTMLDialogElement>(null);
   const isInPage = useBreakpoint('tiny');
   useEffect(() => {
@@ -68,7 +70,7 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
         className="inspect-tabs"
         label={words.bar.inspect}
         panelId={id}
-        names={tabs.map((one) => one.name[language])}
+        names={tabs.map((option) => option.name[language])}
         selectedIndex={at}
         onSelect={(index) => chooseTab(tabs[index]!)}
       />
@@ -93,9 +95,9 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
       >
         {views.length > 1 && (
           <fieldset className="panel-views" aria-label={text.views}>
-            {views.map((one, index) => (
-              <ToggleButton key={index} aria-pressed={one === view} onClick={() => chooseView(one)}>
-                {one.name?.[language]}
+            {views.map((option, index) => (
+              <ToggleButton key={index} aria-pressed={option === view} onClick={() => chooseView(option)}>
+                {option.name?.[language]}
               </ToggleButton>
             ))}
           </fieldset>

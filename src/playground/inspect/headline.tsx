@@ -1,4 +1,7 @@
-/** The mode and the dashboard's figures, which the drawer would otherwise cover. */
+/**
+ * The header of the Inspect drawer. It repeats the mode and the dashboard's main metrics, which the
+ * drawer covers.
+ */
 import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { Slot } from '../../ui/kit/slot.tsx';
 import { Replaying } from '../../ui/kit/replaying.tsx';
@@ -11,16 +14,18 @@ import { inOpening, inLesson } from '../../app/player/guided.ts';
 
 export function Headline() {
   const words = useMessages();
-  // A system's own measures are not limited to the latest fault, as the standard meters are.
+  // A modelled system's own metrics cover the whole run so far. The standard metrics cover only the
+  // time window of the latest fault.
   const hasOwnMeters = useMeteredColumns().length > 0;
   const title = useApp(({ summary, showWholeRun }) =>
     hasOwnMeters
       ? words.outcomes.window.soFar
       : windowLabel(words, outcomesIn(summary, showWholeRun).window, showWholeRun),
   );
-  // The opening has no figures yet, and side by side each run keeps its own in view.
+  // Omit the metrics during the guided opening, which has none yet, and in the side-by-side view,
+  // where each run shows its own.
   const hasFigures = useApp((state) => !inOpening(state) && state.comparedRuns.length === 0);
-  // In a lesson and beside the code editor, the protocol is given.
+  // Offer no choice of mode in a lesson or beside the code editor, where the protocol is fixed.
   const hasModes = useApp((state) => !inLesson(state) && !state.codeEditor);
   return (
     <div className="inspect-head">

@@ -3,10 +3,10 @@ import type { NamedCut, Scenario } from '../../../engine/internal.ts';
 
 type Group = NamedCut['groups'][number];
 
-const shared = (a: readonly string[], b: readonly string[]): number =>
+const countShared = (a: readonly string[], b: readonly string[]): number =>
   a.filter((host) => b.includes(host)).length;
-const same = (a: readonly string[], b: readonly string[]): boolean =>
-  a.length === b.length && shared(a, b) === a.length;
+const haveSameMembers = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && countShared(a, b) === a.length;
 
 /** One side of a network partition. */
 export interface CutSide {
@@ -15,11 +15,14 @@ export interface CutSide {
   readonly groupIndex: number | null;
 }
 
-/** The sides of a cut, smallest first. There is only one if the remaining links connect all hosts. */
+/**
+ * Returns the sides of a partition, smallest first. Returns a single side if the remaining links
+ * still connect all hosts.
+ */
 export function cutSides(draft: Scenario, { fibres, groups }: NamedCut): CutSide[] {
   return sidesOf(draft, fibres)
     .map(({ hosts }) => {
-      const group = groups.findIndex((each) => same(each.hosts, hosts));
+      const group = groups.findIndex((candidate) => haveSameMembers(candidate.hosts, hosts));
       return { hosts, groupIndex: group < 0 ? null : group };
     })
     .sort((a, b) => a.hosts.length - b.hosts.length);
@@ -41,13 +44,13 @@ export function withSideName(
 }
 
 const isSide = (group: Group, sides: readonly CutSide[]): boolean =>
-  sides.some(({ hosts }) => same(hosts, group.hosts));
+  sides.some(({ hosts }) => haveSameMembers(hosts, group.hosts));
 
 /** When a partition's sides change, gives each new side the name of the old side that shares the most hosts with it. */
 function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Group[] {
   const pairs = groups
     .flatMap((group) => sides.map((side) => ({ group, side })))
-    .map((pair) => ({ ...pair, both: shared(pair.group.hosts, pair.side.hosts) }))
+    .map((pair) => ({ ...pair, both: countShared(pair.group.hosts, pair.side.hosts) }))
     .filter(({ both }) => both > 0)
     .sort((a, b) => b.both - a.both);
   const named = new Map<CutSide, Group>();
@@ -60,23 +63,23 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
   });
 }
 
-const SHAPING = ['sites', 'fibres', 'hosts', 'cuts'] as const;
+const TOPOLOGY_FIELDS = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
  * Updates the sides of each predefined partition after a topology edit. Skips a partition that no longer splits the
  * network, or whose sides did not match the topology before the edit.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
-  if (SHAPING.every((list) => before[list] === after[list])) return after;
+  if (TOPOLOGY_FIELDS.every((list) => before[list] === after[list])) return after;
   const cuts = after.cuts.map((cut) => {
     const was = before.cuts.find(({ id }) => id === cut.id);
     const sides = cutSides(after, cut);
-    const still = cut.groups.filter((group) => isSide(group, sides));
-    if (!was || still.length === cut.groups.length || sides.length < 2) return cut;
+    const validGroups = cut.groups.filter((group) => isSide(group, sides));
+    if (!was || validGroups.length === cut.groups.length || sides.length < 2) return cut;
     const old = cutSides(before, was);
     if (old.length > 1 && !was.groups.every((group) => group.sites ?? isSide(group, old)))
       return cut;
-    const groups = same(was.fibres, cut.fibres) ? carryOverNames(cut.groups, sides) : still;
+    const groups = haveSameMembers(was.fibres, cut.fibres) ? carryOverNames(cut.groups, sides) : validGroups;
     return { ...cut, groups };
   });
   return cuts.every((cut, i) => cut === after.cuts[i]) ? after : { ...after, cuts };

@@ -1,4 +1,8 @@
-/** What makes a bare map a playground: a service with three modes, traffic, two phones and a cut. */
+/**
+ * The defaults that turn a bare topology into a scenario that the user can play with: a service
+ * whose mode can be switched, background traffic, two user-driven clients (phones) and a predefined
+ * partition (a cut).
+ */
 import { mumbai, sidesOf, TRAFFIC_CROWDS } from '../../../engine/internal.ts';
 import type {
   ClientSettings,
@@ -16,7 +20,10 @@ export const newService = (hosts: string[]): ServiceSettings => ({
   initial: { wallet: 600 },
 });
 
-/** Adds the playground's traffic to the scenario itself, so that its file runs as the page does. */
+/**
+ * Adds the playground's background traffic to the scenario itself, so that the exported file
+ * produces the same run as the page.
+ */
 export function withTraffic(draft: Scenario): Scenario {
   const crowd = structuredClone({ ...mumbai.crowd!, ...TRAFFIC_CROWDS.round, key: 'wallet' });
   const main = { ...draft.services['main']!, initial: { wallet: crowd.balance } };
@@ -33,22 +40,28 @@ export const withFirstService = (draft: Scenario): Scenario =>
 const replicaAt = ({ hosts, services }: Scenario, place: Site) =>
   hosts.find(({ id, site }) => site === place.id && services['main']?.hosts.includes(id));
 
-/** The places that have a replica, in order along the line between the two that are farthest apart. */
-function endToEnd(draft: Scenario): Site[] {
+/**
+ * Returns the sites that have a replica, ordered along the line between the two that are farthest
+ * apart.
+ */
+function replicaSitesInLine(draft: Scenario): Site[] {
   const places = sitesWithCoordinates(draft).filter((place) => replicaAt(draft, place));
   const [ends] = places
     .flatMap((a, i) => places.slice(i + 1).map((b) => ({ a, b, apart: distance(a, b) })))
-    .sort((one, other) => other.apart - one.apart);
+    .sort((pair, other) => other.apart - pair.apart);
   if (!ends) return places;
   const along = (place: Site) => distance(place, ends.a) ** 2 - distance(place, ends.b) ** 2;
   return places.sort((a, b) => along(a) - along(b));
 }
 
-/** Not Asha and Ravi, whose phones name their homes wherever they stand. */
+/**
+ * The ids of the default clients. Asha and Ravi are not used, because their labels name their home
+ * locations, which may not be where these clients are placed.
+ */
 const PEOPLE = ['meera', 'kabir'];
 
 function defaultPhones(draft: Scenario): ClientSettings[] {
-  const places = endToEnd(draft);
+  const places = replicaSitesInLine(draft);
   const [key] = Object.keys(draft.services['main']?.initial ?? {});
   if (places.length === 0 || key === undefined) return [];
   return [places[0]!, places.at(-1)!].map((place, i) => ({
@@ -62,11 +75,14 @@ function defaultPhones(draft: Scenario): ClientSettings[] {
   }));
 }
 
-const HALF = 'half-map';
+const DEFAULT_CUT_ID = 'half-map';
 
-/** A cut between the phones. One side grows to half of the places, as long as both sides stay connected. */
+/**
+ * Returns a partition that separates the two default clients. One side starts at the first client's
+ * site and grows to half of the sites, as long as each side stays connected.
+ */
 function defaultCuts(draft: Scenario): NamedCut[] {
-  const places = endToEnd(draft).map(({ id }) => id);
+  const places = replicaSitesInLine(draft).map(({ id }) => id);
   const around = (side: readonly string[]) =>
     draft.fibres.filter(({ a, b }) => side.includes(a) !== side.includes(b)).map(({ id }) => id);
   const side = places.slice(0, 1);
@@ -78,19 +94,22 @@ function defaultCuts(draft: Scenario): NamedCut[] {
     side.push(next);
   }
   const fibres = around(side);
-  return fibres.length > 0 ? [{ id: HALF, fibres, groups: [] }] : [];
+  return fibres.length > 0 ? [{ id: DEFAULT_CUT_ID, fibres, groups: [] }] : [];
 }
 
-const alike = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSameJson = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** The phones and the cut follow the map, until the user changes them. */
+/**
+ * Regenerates the default clients and the default partition after an edit of the topology, unless
+ * the user has changed them.
+ */
 export function syncDefaults(before: Scenario, after: Scenario): Scenario {
   if ((['sites', 'hosts', 'fibres'] as const).every((list) => before[list] === after[list]))
     return after;
   return {
     ...after,
-    ...(alike(before.clients, defaultPhones(before)) && { clients: defaultPhones(after) }),
-    ...(before.cuts.every(({ id }) => id === HALF) &&
-      alike(before.cuts, defaultCuts(before)) && { cuts: defaultCuts(after) }),
+    ...(isSameJson(before.clients, defaultPhones(before)) && { clients: defaultPhones(after) }),
+    ...(before.cuts.every(({ id }) => id === DEFAULT_CUT_ID) &&
+      isSameJson(before.cuts, defaultCuts(before)) && { cuts: defaultCuts(after) }),
   };
 }

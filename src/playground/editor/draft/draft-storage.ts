@@ -1,4 +1,4 @@
-/** Finds the draft in the user's work that a run belongs to. */
+/** Finds the saved draft in My work from which a run was started. */
 import { draftText, problemsOf, unfinishedDraft } from '../../../app/my-work/draft.ts';
 import { openText } from '../../../app/persistence/documents.ts';
 import type { App } from '../../../app/state/app.ts';
@@ -7,7 +7,7 @@ import type { WorkItem } from '../../../app/state/work.ts';
 import { isSameRunPart } from '../../../engine/internal.ts';
 import type { Run, Scenario } from '../../../engine/internal.ts';
 
-/** True if the run was started from this draft, whatever was done to the run since. */
+/** Returns true if the run was started from this draft, regardless of later changes to the run. */
 export function isRunOf({ scenario }: Run, draft: Scenario | null): boolean {
   if (typeof scenario === 'string' || scenario.name !== draft?.name || problemsOf(draft).length > 0)
     return false;
@@ -15,7 +15,10 @@ export function isRunOf({ scenario }: Run, draft: Scenario | null): boolean {
   return opened.ok && isSameRunPart(opened.link.run.scenario, scenario);
 }
 
-/** The item that the run on screen was started from or, in the playground, the latest one. */
+/**
+ * Returns the saved draft from which the run on screen was started. For a playground run, returns
+ * the latest draft.
+ */
 export function itemForRun({ store, work }: App): WorkItem | undefined {
   const { run } = store.getState();
   const items = work.list().filter(({ kind }) => kind === 'topology' || kind === 'system');

@@ -21,7 +21,10 @@ import { newCut } from './cuts.ts';
 import { freshId } from './edits.ts';
 import { draftOfRun } from './of-run.ts';
 
-/** The system's fields that lost entries when the user deleted something that those entries referred to. */
+/**
+ * Returns the names of the system's fields from which entries were removed, because the user
+ * deleted something that those entries referred to.
+ */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -29,21 +32,27 @@ export function builtInDraft(name: string): Scenario | null {
   return scenario ? { ...structuredClone(scenario), ...systemField(name) } : null;
 }
 
-/** Warnings about implausible values. Empty while the draft has errors. */
+/** Returns warnings about implausible values. Returns none while the draft has errors. */
 export const draftWarnings = (
   draft: Scenario,
   problems: readonly Problem[],
 ): readonly ScenarioWarning[] =>
   problems.length === 0 ? scenarioWarnings(draft).map(withoutUnitHint) : [];
 
-/** The limit because of which the draft could not be read again once saved, or null. Other errors may be saved. */
+/**
+ * Returns the size limit that the draft exceeds, or null. A draft over a limit could not be loaded
+ * again after saving. A draft with other errors can be saved and loaded.
+ */
 export function exceededLimit(draft: Scenario): Problem | null {
   if (JSON.stringify(draft).length > LIMITS.text) return TOO_LONG;
   if (unfinishedScenario(draft)) return null;
   return problemsOf(draft).find(({ kind }) => kind === 'too-large') ?? null;
 }
 
-/** A share link fragment that opens the draft at time 0; '' if the draft is too large or invalid. */
+/**
+ * Returns a share link fragment that opens the draft at time 0, or '' if the draft is too large or
+ * invalid.
+ */
 export function draftLink(draft: Scenario): string {
   const opened = openText(draftText(draft));
   const encoded = opened.ok ? encodeLink(opened.link) : opened;
@@ -68,10 +77,14 @@ export async function readDraft(file: TextFile): Promise<ReadDraft> {
   return { ok: false, notice: { key: 'file', parameters: { kind: 'damaged', field: '' } } };
 }
 
-/** Parts of Mumbai and Indian cities, without the numbered racks within a city. */
+/**
+ * Returns the real places that the editor offers as sites: districts of Mumbai and Indian cities.
+ * Numbered racks within a city are excluded.
+ */
 export function knownPlaces(): readonly Site[] {
   const places = new Map<string, Site>();
-  // A site may stand for a service or for a kind of place. Only real places have a name in the page's own text.
+  // A built-in scenario's site may represent a service or a generic location. Keep only real
+  // places, which are those with a name in the catalogue of places.
   for (const { sites } of BUILT_IN.filter(({ services }) => Object.keys(services).length === 1))
     for (const site of sites)
       if (!/-\d$/.test(site.id) && Object.hasOwn(placeText.places, site.id))
@@ -119,7 +132,7 @@ export const emptyDraft = (): Scenario => ({
   timeline: [],
 });
 
-/** The smallest scenario that can be partitioned: two sites. */
+/** Returns a draft with two sites, which is the smallest scenario that can be partitioned. */
 export const smallDraft = (): Scenario => joinedDraft('my-system', 'mumbai', ['worli', 'bkc']);
 
 export const citiesDraft = (): Scenario =>

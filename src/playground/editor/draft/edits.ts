@@ -1,4 +1,11 @@
-/** Edits to a draft scenario, each returning a copy. Renaming or removing an item also updates what names it. */
+/**
+ * Edits of a draft scenario. Each function returns a copy and leaves its argument unchanged.
+ *
+ * Renaming and removing share one code path: a `Rename` function maps each id to its new id, or to
+ * null for a removed entity, and is applied to every reference. Removal cascades. For example,
+ * removing a site also removes its hosts, links and clients, and the interventions that target
+ * them. No reference to a missing entity may remain.
+ */
 import { parseSetPath, setPath, withRenamedInSystem } from '../../../engine/internal.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../engine/internal.ts';
 import { renameHostsInService } from './service-hosts.ts';
@@ -21,6 +28,7 @@ export function withValue<T>(root: T, path: Path, value: unknown): T {
   return copy as T;
 }
 
+/** The scenario field that lists the entities of each kind. */
 export const LISTS = {
   site: 'sites',
   fibre: 'fibres',
@@ -40,22 +48,22 @@ export function renameEntity(
   const items = draft[list].map((item) => (item.id === from ? { ...item, id: to } : item));
   const updated = keepPrefixTargets(draft, list, from, to);
   const next = withRenamedInSystem({ ...updated, [list]: items }, what, from, to);
-  return referring(next, what, (id) => (id === from ? to : id));
+  return updateReferences(next, what, (id) => (id === from ? to : id));
 }
 
 export function removeEntity(draft: Scenario, what: EntityKind, gone: string): Scenario {
   const list = LISTS[what];
   const items = draft[list].filter(({ id }) => id !== gone);
   const updated = keepPrefixTargets(draft, list, gone, null);
-  const next = referring({ ...updated, [list]: items }, what, (id) => (id === gone ? null : id));
+  const next = updateReferences({ ...updated, [list]: items }, what, (id) => (id === gone ? null : id));
   return what === 'host' ? fitStrategiesToHosts(draft, next) : next;
 }
 
-function referring(before: Scenario, what: EntityKind, rename: Rename): Scenario {
+function updateReferences(before: Scenario, what: EntityKind, rename: Rename): Scenario {
   const draft = renameInStrategies(before, LISTS[what], rename);
-  if (what === 'site') return referringToSites(draft, rename);
-  if (what === 'fibre') return referringToFibres(draft, rename);
-  if (what === 'host') return referringToHosts(draft, rename);
+  if (what === 'site') return updateSiteReferences(draft, rename);
+  if (what === 'fibre') return updateFibreReferences(draft, rename);
+  if (what === 'host') return updateHostReferences(draft, rename);
   // Nothing else refers to a named partition (`cut`), so there are no references to update.
   if (what === 'cut') return draft;
   const clients = draft.clients.map((client) => follower(client, rename));
@@ -70,13 +78,13 @@ export function follower(client: ClientSettings, rename: Rename): ClientSettings
   return followed === null ? rest : { ...rest, follows: { ...follows, client: followed } };
 }
 
-function referringToSites(draft: Scenario, rename: Rename): Scenario {
+function updateSiteReferences(draft: Scenario, rename: Rename): Scenario {
   const renamedSite = <T extends { site: string }>(item: T): T[] => {
     const site = rename(item.site);
     return site === null ? [] : [{ ...item, site }];
   };
-  const lost = <T extends { id: string }>(before: readonly T[], after: readonly T[]): string[] =>
-    before.filter(({ id }) => !after.some((each) => each.id === id)).map(({ id }) => id);
+  const removedIds = <T extends { id: string }>(before: readonly T[], after: readonly T[]): string[] =>
+    before.filter(({ id }) => !after.some((item) => item.id === id)).map(({ id }) => id);
   const fibres = draft.fibres.flatMap((fibre) => {
     const a = rename(fibre.a);
     const b = rename(fibre.b);
@@ -104,9 +112,9 @@ function referringToSites(draft: Scenario, rename: Rename): Scenario {
     ...(paths && { paths }),
     ...(draft.crowd && { crowd: crowdAt(draft.crowd, at) }),
   };
-  for (const id of lost(draft.clients, clients)) next = removeEntity(next, 'client', id);
-  for (const id of lost(draft.fibres, fibres)) next = removeEntity(next, 'fibre', id);
-  for (const id of lost(draft.hosts, hosts)) next = removeEntity(next, 'host', id);
+  for (const id of removedIds(draft.clients, clients)) next = removeEntity(next, 'client', id);
+  for (const id of removedIds(draft.fibres, fibres)) next = removeEntity(next, 'fibre', id);
+  for (const id of removedIds(draft.hosts, hosts)) next = removeEntity(next, 'host', id);
   return { ...next, fibres, hosts, clients: next.clients.flatMap(renamedSite) };
 }
 
@@ -118,10 +126,10 @@ function crowdAt(
   return at && at.length > 0 ? { ...rest, at } : rest;
 }
 
-function referringToFibres(draft: Scenario, rename: Rename): Scenario {
+function updateFibreReferences(draft: Scenario, rename: Rename): Scenario {
   return {
     ...draft,
-    cuts: draft.cuts.flatMap((cut) => onFibres(cut, rename)),
+    cuts: draft.cuts.flatMap((cut) => renameFibresIn(cut, rename)),
     timeline: renameInTimeline(draft, { fibre: rename }),
   };
 }
@@ -130,7 +138,7 @@ function referringToFibres(draft: Scenario, rename: Rename): Scenario {
  * Renames or removes links in `item.fibres`, keeping `item.where` in step. Returns `[item]` as updated, or [] if no
  * link is left.
  */
-function onFibres<T extends { fibres: string[]; where?: number[] }>(item: T, rename: Rename): T[] {
+function renameFibresIn<T extends { fibres: string[]; where?: number[] }>(item: T, rename: Rename): T[] {
   const left = item.fibres.flatMap((id, index) => {
     const fibre = rename(id);
     return fibre === null ? [] : [{ fibre, where: item.where?.[index] ?? 500 }];
@@ -140,7 +148,7 @@ function onFibres<T extends { fibres: string[]; where?: number[] }>(item: T, ren
   return [{ ...item, fibres, ...(item.where && { where: left.map(({ where }) => where) }) }];
 }
 
-function referringToHosts(draft: Scenario, rename: Rename): Scenario {
+function updateHostReferences(draft: Scenario, rename: Rename): Scenario {
   const all = (ids: readonly string[]): string[] => ids.flatMap((id) => rename(id) ?? []);
   const services = Object.fromEntries(
     Object.entries(draft.services).map(([id, settings]) => [
@@ -191,7 +199,7 @@ const same: Rename = (id) => id;
 
 function renameInIntervention(entry: Intervention, renames: Renames): Intervention[] {
   const { fibre = same, host = same, client = same } = renames;
-  if ('fibres' in entry) return onFibres(entry, fibre);
+  if ('fibres' in entry) return renameFibresIn(entry, fibre);
   if ('pairs' in entry) {
     const pairs = entry.pairs.flatMap(([from, to]): [string, string][] => {
       const a = host(from);
@@ -225,6 +233,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   ];
 }
 
+/** Returns the first id of the form `stem-1`, `stem-2` … that none of `items` has. */
 export function freshId(items: readonly { readonly id: string }[], stem: string): string {
   const taken = new Set(items.map(({ id }) => id));
   let n = 1;

@@ -1,4 +1,4 @@
-/** Adds a place to a draft, with its replica and its cables. */
+/** Adds a site to a draft, together with a replica and links to the nearest sites. */
 import { REPLICA_COUNT_FIELDS } from '../../../app/run/tuning.ts';
 import { mumbai } from '../../../engine/internal.ts';
 import type { Fibre, NamedCut, Scenario, Site } from '../../../engine/internal.ts';
@@ -12,7 +12,7 @@ import { readAlike } from './same-name.ts';
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'.split('');
 const GRID = [0.5, 0.35, 0.65, 0.2, 0.8];
 
-/** The point of the map that is farthest from every place. */
+/** Returns the point of a grid over the map that is farthest from any existing site. */
 function freeSpot(draft: Scenario): Place {
   const places = sitesWithCoordinates(draft);
   const frame = frameAround(places);
@@ -22,19 +22,25 @@ function freeSpot(draft: Scenario): Place {
   );
 }
 
-/** A place of the user's own. Its name is a letter, which reads the same in every language. */
+/** Creates a custom site. Its name is a single letter, which needs no translation. */
 export function ownPlace(draft: Scenario, at = freeSpot(draft)): Site {
-  const letter = LETTERS.find((one) => !draft.sites.some(({ id }) => readAlike(id, one)));
+  const letter = LETTERS.find((candidate) => !draft.sites.some(({ id }) => readAlike(id, candidate)));
   return { id: letter ?? freshId(draft.sites, 'place'), ...at };
 }
 
-/** The playground's next place, while the map has no other kind. */
+/**
+ * Returns the first of the playground's (Mumbai's) sites that the draft lacks. Returns undefined if
+ * the draft has any site from elsewhere.
+ */
 export const suggestedPlace = ({ sites }: Scenario): string | undefined =>
   sites.every(({ id }) => mumbai.sites.some((site) => site.id === id))
     ? mumbai.sites.find(({ id }) => !sites.some((site) => site.id === id))?.id
     : undefined;
 
-/** Adds a machine, and a replica of the first service on it, since an unused machine does nothing. */
+/**
+ * Adds a host at `site`, and a replica of the first service on that host, since a host without a
+ * replica does nothing.
+ */
 export function withReplica(draft: Scenario, site: string): Scenario {
   const id = draft.hosts.some((host) => host.id === site) ? freshId(draft.hosts, 'machine') : site;
   const next = { ...draft, hosts: [...draft.hosts, { id, site }] };
@@ -43,7 +49,7 @@ export function withReplica(draft: Scenario, site: string): Scenario {
   const [name, { hosts }] = first;
   const joined = withValue(next, ['services', name, 'hosts'], [...hosts, id]);
   const { at, service = name } = draft.crowd ?? {};
-  return at && service === name && !at.some((one) => one.site === site)
+  return at && service === name && !at.some((placement) => placement.site === site)
     ? withValue(joined, ['crowd', 'at'], [...at, { site, host: id }])
     : joined;
 }
@@ -55,7 +61,10 @@ function isConnected(fibres: readonly Fibre[], ends: Fibre): boolean {
   return reached.has(ends.b);
 }
 
-/** Adds a cable. A cut that it would bridge takes it too, and so does that cut's repair. */
+/**
+ * Adds a link. If the link would reconnect the sides of a partition, it is also added to that
+ * partition and to the intervention that heals the partition.
+ */
 function withCable(draft: Scenario, cable: Fibre): Scenario {
   const fibres = [...draft.fibres, cable];
   if (!isConnected(draft.fibres, cable)) return { ...draft, fibres };
@@ -82,7 +91,11 @@ function withCable(draft: Scenario, cable: Fibre): Scenario {
 const isRack = ({ sites }: Scenario, { id }: Site): boolean =>
   sites.some((city) => city.id === /^(.+)-\d$/.exec(id)?.[1]);
 
-/** A new region's one machine cannot hold several copies, so the count per region gives way to the default. */
+/**
+ * Resets the first service's replica counts to their defaults if `site` is in a new region and the
+ * service wants several replicas per region. The new region has only one host, which cannot hold
+ * several replicas.
+ */
 function withCopiesFitting(draft: Scenario, site: Site): Scenario {
   const [name = '', service] = Object.entries(draft.services)[0] ?? [];
   const isNew = !draft.sites.some(({ region }) => region === site.region);

@@ -8,14 +8,14 @@ type Rule = NonNullable<ServiceSettings['policy']>['rules'][number];
 export const KEYED_BY_HOST = ['raft.start', 'raft.shipEvery', 'nakamoto.hashPower'];
 const HOST_LISTS = ['raft.members', 'tendermint.byzantine'];
 
-const all = (ids: readonly string[], rename: Rename): string[] =>
+const renameAll = (ids: readonly string[], rename: Rename): string[] =>
   ids.flatMap((id) => rename(id) ?? []);
 
 /** Renames the hosts in a policy rule. Returns [] to drop the rule if a list in it has no host left. */
 function renameInRule(rule: Rule, rename: Rename): Rule[] {
-  const hosts = rule.hosts && all(rule.hosts, rename);
-  const members = rule.members && all(rule.members, rename);
-  const silent = Array.isArray(rule.when?.silent) ? all(rule.when.silent, rename) : undefined;
+  const hosts = rule.hosts && renameAll(rule.hosts, rename);
+  const members = rule.members && renameAll(rule.members, rename);
+  const silent = Array.isArray(rule.when?.silent) ? renameAll(rule.when.silent, rename) : undefined;
   if ([hosts, members, silent].some((list) => list?.length === 0)) return [];
   const when = silent && { when: { ...rule.when, silent } };
   return [{ ...rule, ...(hosts && { hosts }), ...(members && { members }), ...when }];
@@ -23,17 +23,17 @@ function renameInRule(rule: Rule, rename: Rename): Rule[] {
 
 export function renameHostsInService(service: ServiceSettings, rename: Rename): ServiceSettings {
   const { policy, ...rest } = service;
-  const next: Record<string, unknown> = { ...rest, hosts: all(service.hosts, rename) };
+  const next: Record<string, unknown> = { ...rest, hosts: renameAll(service.hosts, rename) };
   for (const path of [...KEYED_BY_HOST, ...HOST_LISTS]) {
     const [group = '', field = ''] = path.split('.');
     const settings = next[group] as Record<string, object | undefined> | undefined;
     const value = settings?.[field];
     if (!value) continue;
     const now = Array.isArray(value)
-      ? all(value, rename)
+      ? renameAll(value, rename)
       : Object.fromEntries(
-          Object.entries(value).flatMap(([host, one]) =>
-            all([host], rename).map((id) => [id, one]),
+          Object.entries(value).flatMap(([host, hostValue]) =>
+            renameAll([host], rename).map((id) => [id, hostValue]),
           ),
         );
     next[group] = { ...settings, [field]: now };

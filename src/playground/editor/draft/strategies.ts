@@ -1,4 +1,12 @@
-/** Updates a draft's strategies when an entity such as a host is renamed or removed. */
+/**
+ * Keeps a draft's strategies valid when an entity such as a host is renamed or removed.
+ *
+ * A strategy is a named list of settings. Each setting overrides one value of the scenario, which
+ * it addresses with a dotted path such as `clients.asha.host`. Ids can occur in both the path and
+ * the value, and a path segment can also be a list index or a wildcard such as `fan-*`. After an
+ * edit, every setting must apply to the same items as before, and a setting whose target was
+ * removed must be dropped.
+ */
 import { MODES } from '../../../engine/internal.ts';
 import type { Scenario, Setting } from '../../../engine/internal.ts';
 import { KEYED_BY_HOST } from './service-hosts.ts';
@@ -9,7 +17,7 @@ export type Rename = (id: string) => string | null;
 type List = 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'services';
 
 /** Maps each scenario field that holds an id, such as `site`, to the list that defines that id, such as `sites`. */
-const NAMING: Readonly<Partial<Record<string, List>>> = {
+const LIST_BY_ID_FIELD: Readonly<Partial<Record<string, List>>> = {
   site: 'sites',
   a: 'sites',
   b: 'sites',
@@ -61,7 +69,7 @@ export function mapStrategySettings(
  * Renames an id, or each id in a list. An id that `rename` maps to null is dropped. Returns null if every id was
  * dropped.
  */
-function renamed(value: Setting['value'], rename: Rename): Setting['value'] | null {
+function renameIds(value: Setting['value'], rename: Rename): Setting['value'] | null {
   if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
   const left = value.flatMap((item) => (typeof item === 'string' ? rename(item) : item) ?? []);
   return left.length === 0 && value.length > 0 ? null : left;
@@ -74,20 +82,23 @@ export function renameInSetting({ path, value }: Setting, list: List, rename: Re
       ? steps[0] === list
       : list === 'hosts' && at === 4 && KEYED_BY_HOST.includes(steps.slice(2, 4).join('.'));
   const named = steps.map((step, at) => (isNamed(at) ? rename(step) : step));
-  const now = NAMING[fieldOf(steps)] === list ? renamed(value, rename) : value;
+  const now = LIST_BY_ID_FIELD[fieldOf(steps)] === list ? renameIds(value, rename) : value;
   return now === null || named.includes(null) ? [] : [{ path: named.join('.'), value: now }];
 }
 
 export const renameInStrategies = (draft: Scenario, list: List, rename: Rename): Scenario =>
   mapStrategySettings(draft, (setting) => renameInSetting(setting, list, rename));
 
-/** True if a path segment, either an id or `prefix-*`, matches this id. */
+/**
+ * Returns true if a path segment, which is either an id or a wildcard such as `fan-*`, matches
+ * `id`.
+ */
 export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
 
 /**
- * Call before renaming the item `from` to `to` (null to remove it). Rewrites wildcard settings such as `clients.fan-*`,
- * so that they still match the same items.
+ * Rewrites wildcard settings such as `clients.fan-*`, so that they still match the same items after
+ * the item `from` is renamed to `to` (or removed, if `to` is null). Call this before the rename.
  */
 export function keepPrefixTargets(
   draft: Scenario,
@@ -108,8 +119,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The renamed item would start to match this wildcard. Prevent that by expanding the wildcard into its current
-    // matches. No need if the item already has the same setting (`own`).
+    // The renamed item would start to match this wildcard. Prevent that by expanding the wildcard
+    // into its current matches, unless the item already has the same setting explicitly (`own`).
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -160,13 +171,13 @@ export function renameKeyInStrategies(
     const [list, id, field, key = '', ...rest] = path.split('.');
     if (list === 'services' && id === service && (field === 'initial' || field === 'keys')) {
       const now = field === 'keys' ? groupsNow(key, all, setting) : key === from ? (to ?? []) : key;
-      return [now].flat().map((each) => ({
-        path: [list, id, field, each, ...rest].join('.'),
+      return [now].flat().map((newKey) => ({
+        path: [list, id, field, newKey, ...rest].join('.'),
         value,
       }));
     }
     if (serviceOfKeyAt(draft, path, all) !== service) return [setting];
-    const now = renamed(value, (name) => (name === from ? to : name));
+    const now = renameIds(value, (name) => (name === from ? to : name));
     return now === null ? [] : [{ path, value: now }];
   });
 }
@@ -182,7 +193,7 @@ function serviceOfKeyAt(
   if (!['key', 'keys'].includes(fieldOf(steps))) return undefined;
   if (list !== 'clients' && list !== 'shown') return undefined;
   const who = list === 'shown' ? list : `${list}.${id}`;
-  const setting = all.findLast((each) => each.path === `${who}.service`);
+  const setting = all.findLast((candidate) => candidate.path === `${who}.service`);
   if (setting) return setting.value;
   if (list === 'shown') return shown?.service;
   return (clients.find((client) => matchesId(id ?? '', client.id)) ?? clients[Number(id)])?.service;
@@ -209,7 +220,10 @@ function indexAfterEdit(
   return stays ? at : null;
 }
 
-/** Rewrites a path so that it points to the same item after the edit. Null if the item was removed. */
+/**
+ * Rewrites a path so that it points to the same item after the edit. Returns null if the item was
+ * removed.
+ */
 function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown): string[] | null {
   const [step, ...rest] = steps;
   if (step === undefined) return [];
@@ -219,21 +233,21 @@ function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown
     Array.isArray(whole)
       ? (whole.find((item: Bag | null) => item?.['id'] === name) ?? whole[Number(name)])
       : (whole as Bag)[name];
-  const isPlace =
+  const isIndex =
     Array.isArray(before) &&
     Array.isArray(after) &&
     /^\d+$/.test(step) &&
     Number(step) < before.length &&
     !before.some((item: Bag | null) => item?.['id'] === step);
-  const now = isPlace ? indexAfterEdit(Number(step), before, after) : step;
+  const now = isIndex ? indexAfterEdit(Number(step), before, after) : step;
   if (now === null) return null;
   const left = pathAfterEdit(rest, into(before, step), into(after, String(now)));
   return left && [String(now), ...left];
 }
 
 /**
- * Keeps the presets' setting paths valid after an edit: renumbers list indexes and drops the settings of deleted
- * events.
+ * Keeps the paths of the strategies' settings valid after an edit: renumbers list indexes, and
+ * drops the settings of deleted timeline events.
  */
 export function syncStrategyPaths(before: Scenario, after: Scenario): Scenario {
   const named = Object.values(after.strategies ?? {}).flat();

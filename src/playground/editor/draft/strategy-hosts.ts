@@ -15,13 +15,13 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
   const [, id = '', field, , ruleId] = path.split('.');
   const [was, now] = [before, after].map(({ services }) => services[id]?.policy);
   if (field !== 'policy' || !was) return false;
-  const [had, has] = [was, now].map((policy) => policy?.rules.some((each) => each.id === ruleId));
+  const [had, has] = [was, now].map((policy) => policy?.rules.some((candidate) => candidate.id === ruleId));
   return !now || (had === true && !has);
 }
 
 /**
- * Returns a preset's settings (`all`), adding any needed to keep each client on a host of its own service. A client on
- * any other host is moved to the service's first host.
+ * Returns a strategy's settings (`all`), adding any that are needed to keep each client on a host
+ * of its own service. A client on any other host is moved to the service's first host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   const newHosts = new Map<string, string>();
@@ -40,7 +40,8 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
   }
   const moves = new Map<string, string>();
   for (const [id, host] of newHosts) {
-    // Numbered clients that move together share a wildcard, because a strategy holds a limited number of settings.
+    // Use one wildcard setting for numbered clients that all move to the same host, because a
+    // strategy can hold only a limited number of settings.
     const wildcard = id.replace(/-\d+$/, '-*');
     const group = draft.clients.filter((client) => matchesId(wildcard, client.id));
     const isShared = group.length > 1 && group.every((client) => newHosts.get(client.id) === host);

@@ -9,16 +9,19 @@ import type { Intervention, KeySettings, Scenario, FlowTable } from '../../../en
  * address (`bank:customer`), or if the services pass it to each other in calls.
  */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
-  const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));
-  const isPassedOn = keep
-    .flatMap((one) => Object.entries(services[one]!.keys ?? {}))
+  const holders = Object.keys(services).filter((serviceId) => Object.hasOwn(services[serviceId]!.initial, key));
+  const isPassedOn = holders
+    .flatMap((serviceId) => Object.entries(services[serviceId]!.keys ?? {}))
     .flatMap(([prefix, { flow }]) =>
       flow && key.startsWith(prefix) ? Object.values(flow.calls) : [],
     )
-    .some((call) => call.key === undefined && keep.includes(call.service ?? ''));
-  return isPassedOn || keep.some((bank) => key.startsWith(`${bank}:`)) ? keep : [id];
+    .some((call) => call.key === undefined && holders.includes(call.service ?? ''));
+  return isPassedOn || holders.some((bank) => key.startsWith(`${bank}:`)) ? holders : [id];
 }
 
+/**
+ * Returns the draft with every payee, in workloads and in the timeline, replaced by `now(payee)`.
+ */
 export function withPayees(draft: Scenario, now: (payee: string) => string): Scenario {
   const clients = draft.clients.map((client) => {
     const { workload } = client;
@@ -35,6 +38,7 @@ export function withPayees(draft: Scenario, now: (payee: string) => string): Sce
   return { ...draft, clients, timeline };
 }
 
+/** Returns the services with the key `from` of each one's `raft.limits` renamed to `to`. */
 export function limitsNaming(
   services: Scenario['services'],
   from: string,
@@ -55,12 +59,12 @@ type Call = FlowTable['calls'][string];
 
 /** Replaces each service call in the draft's custom multi-step payments with `now(call)`. */
 export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
-  const each = <T>(all: Readonly<Record<string, T>>, change: (one: T) => T) =>
-    Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));
+  const mapValues = <T>(all: Readonly<Record<string, T>>, change: (value: T) => T) =>
+    Object.fromEntries(Object.entries(all).map(([id, value]) => [id, change(value)]));
   const inGroup = (group: KeySettings): KeySettings =>
-    group.flow ? { ...group, flow: { ...group.flow, calls: each(group.flow.calls, now) } } : group;
-  const services = each(draft.services, (settings) =>
-    settings.keys ? { ...settings, keys: each(settings.keys, inGroup) } : settings,
+    group.flow ? { ...group, flow: { ...group.flow, calls: mapValues(group.flow.calls, now) } } : group;
+  const services = mapValues(draft.services, (settings) =>
+    settings.keys ? { ...settings, keys: mapValues(settings.keys, inGroup) } : settings,
   );
   return { ...draft, services };
 }

@@ -1,4 +1,11 @@
-/** The editor's store: the draft and its undo history. It is persisted, so closing the panel or tab loses nothing. */
+/**
+ * The editor's store, which holds the draft (the scenario being edited) and its undo history.
+ *
+ * Drafts are immutable, so the undo and redo stacks simply hold earlier drafts. Each edit also
+ * updates whatever depends on the changed part, such as the sides of partitions and the paths in
+ * strategies. An edit that would make the draft too large to load again is refused. Every change is
+ * saved to My work, so closing the panel or the tab loses nothing.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { replicasSettingOf } from '../../../engine/internal.ts';
@@ -26,14 +33,17 @@ const UNDO_MAX = 200;
 type RemovedCounts = Partial<Record<Listed, number>>;
 
 export interface Editing extends DraftRevision, Unfolded {
-  /** Undo stack, newest last. */
+  /** The earlier revisions, newest last. */
   readonly undoStack: readonly DraftRevision[];
   readonly redoStack: readonly DraftRevision[];
   /** The field being typed in or the site being dragged. Consecutive changes to it are one undo step. */
   readonly activeField: string | null;
-  /** Counts the dependent items that were deleted along with the item that the user last removed. */
+  /**
+   * The numbers of dependent items that were deleted along with the item that the user last
+   * removed.
+   */
   readonly removedDependents: RemovedCounts;
-  /** The limit that the last edit would have exceeded, so that it was not made. */
+  /** The size limit because of which the last edit was refused, or null if the edit was applied. */
   readonly refusedEdit: Problem | null;
   /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
   readonly lastRunDraft: Scenario | null;
@@ -49,7 +59,7 @@ export interface Editor extends Omit<SectionExpansion, 'collapseItems'> {
   readonly endUndoStep: () => void;
   /** Replaces the whole draft, as an undoable edit. Later edits are saved to `document`, or else to a new item. */
   readonly replace: (draft: Scenario, document?: WorkDocument) => void;
-  /** Where the current draft is saved. */
+  /** Returns the My work document to which the current draft is saved. */
   readonly document: () => WorkDocument;
   /** Renames an entity. An invalid name stays in its input and is reported as a problem. */
   readonly rename: (thing: DraftEntity, to: string, shownAs?: ShownNames) => void;
@@ -64,7 +74,7 @@ export const editorProblems = ({ draft, invalidNames }: DraftRevision): readonly
   ...invalidNames.flatMap((stray) => invalidNameProblem(draft, stray) ?? []),
 ];
 
-const pageOf = ({ draft, invalidNames }: DraftRevision): DraftRevision => ({ draft, invalidNames });
+const revisionOf = ({ draft, invalidNames }: DraftRevision): DraftRevision => ({ draft, invalidNames });
 
 const syncReferences = (before: Scenario, after: Scenario): Scenario =>
   syncStrategyPaths(before, syncCutSides(before, syncDefaults(before, after)));
@@ -94,11 +104,11 @@ const withRevision = (
 function commit(now: Editing, field: string | null, page: DraftRevision): Editing {
   if (page.draft === now.draft && page.invalidNames === now.invalidNames) return now;
   const isSameEdit = field !== null && field === now.activeField;
-  const undoStack = isSameEdit ? now.undoStack : [...now.undoStack, pageOf(now)].slice(-UNDO_MAX);
+  const undoStack = isSameEdit ? now.undoStack : [...now.undoStack, revisionOf(now)].slice(-UNDO_MAX);
   return { ...withRevision(now, page, field), undoStack, redoStack: [] };
 }
 
-function renamed(now: DraftRevision, typed: InvalidName): DraftRevision {
+function withTypedName(now: DraftRevision, typed: InvalidName): DraftRevision {
   const { entity, text } = typed;
   const others = now.invalidNames.filter((stray) => !isSameEntity(stray.entity, entity));
   const invalidNames = others.length < now.invalidNames.length ? others : now.invalidNames;
@@ -107,8 +117,11 @@ function renamed(now: DraftRevision, typed: InvalidName): DraftRevision {
 }
 
 /**
- * Saves every edit, undo and redo, but no untouched template. Each revision remembers its document, so that undoing a replacement returns to the earlier item and
- * does not overwrite the later one.
+ * Saves the draft after every edit, undo and redo. A template that the user has not changed is not
+ * saved.
+ *
+ * Returns a map from each draft to the document in which it is saved. Because of this map, undoing
+ * a replacement of the draft returns to the earlier document instead of overwriting the later one.
  */
 function saveEdits(app: App, store: StoreApi<Editing>): WeakMap<Scenario, WorkDocument> {
   const documents = new WeakMap([[store.getState().draft, app.work.open()]]);
@@ -148,7 +161,8 @@ function createEditor(app: App, running: Scenario): Editor {
       const { invalidNames } = now;
       const next = applyValidNames({ draft: syncReferences(now.draft, draft), invalidNames });
       const refusedEdit = exceededLimit(next.draft);
-      // The draft of a long run may start past a limit, and must be able to shrink.
+      // A draft made from a long run may already exceed a limit. Allow edits in that case, so that
+      // the user can shrink it.
       if (refusedEdit && !exceededLimit(now.draft)) return { ...now, refusedEdit };
       return commit(now, field, next);
     });
@@ -172,21 +186,21 @@ function createEditor(app: App, running: Scenario): Editor {
       // Expanded sections are keyed by service name, so expand the section under its new name.
       if (thing.kind === 'service') opens.setExpanded(`services.${text}`, true);
       store.setState((now) =>
-        commit(now, null, renamed(pageOf(now), { entity: thing, text, shownAs })),
+        commit(now, null, withTypedName(revisionOf(now), { entity: thing, text, shownAs })),
       );
     },
     undo: () =>
       store.setState((now) => {
         const before = now.undoStack.at(-1);
         if (!before) return now;
-        const redoStack = [...now.redoStack, pageOf(now)];
+        const redoStack = [...now.redoStack, revisionOf(now)];
         return { ...withRevision(now, before), undoStack: now.undoStack.slice(0, -1), redoStack };
       }),
     redo: () =>
       store.setState((now) => {
         const next = now.redoStack.at(-1);
         if (!next) return now;
-        const before = [...now.undoStack, pageOf(now)];
+        const before = [...now.undoStack, revisionOf(now)];
         return {
           ...withRevision(now, next),
           undoStack: before,
@@ -202,9 +216,12 @@ function createEditor(app: App, running: Scenario): Editor {
 }
 
 const editors = new WeakMap<App, Editor>();
-const alike = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSameScenario = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** Shows a saved topology or system in the editor. Returns false if its text is not one. */
+/**
+ * Opens a saved topology or system in the editor. Returns false if the item's text cannot be parsed
+ * as a draft.
+ */
 export function editItem(app: App, item: WorkItem, editor = editorOf(app)): boolean {
   const draft = unfinishedDraft(item.text);
   if (draft) editor.replace(draft, app.work.open(item));
@@ -212,8 +229,11 @@ export function editItem(app: App, item: WorkItem, editor = editorOf(app)): bool
 }
 
 /**
- * Returns the app's scenario editor. Its draft follows the run on screen, as an undoable change. Edits that were not run
- * yet stay, and the playground's usual layout never displaces the user's own topology.
+ * Returns the app's scenario editor, creating it on first use.
+ *
+ * Also replaces the draft with the scenario of the run on screen, as an undoable change. The draft
+ * is kept if it has edits that have not been run yet, or if it is a saved topology and the run only
+ * has the playground's default layout.
  */
 export function editorOf(app: App): Editor {
   const { run } = app.store.getState();
@@ -229,9 +249,9 @@ export function editorOf(app: App): Editor {
   }
   const { draft, lastRunDraft } = editor.store.getState();
   const id = editor.document().id();
-  const item = app.work.list().find((one) => one.id === id);
+  const item = app.work.list().find((candidate) => candidate.id === id);
   const isUsualMap = isPlayground(run) && replicasSettingOf(run) === undefined;
-  if (draft !== lastRunDraft || alike(draft, running) || (item && isUsualMap)) return editor;
+  if (draft !== lastRunDraft || isSameScenario(draft, running) || (item && isUsualMap)) return editor;
   const isSameItem = item && isRunOf(run, unfinishedDraft(item.text));
   editor.replace(running, isSameItem ? editor.document() : undefined);
   markUnedited();

@@ -10,9 +10,9 @@ export const LATENCY_KINDS = [
 ] as const satisfies readonly LatencySpec['kind'][];
 
 /** Fallback minimum and median, in microseconds, for a latency with invalid parameters. */
-const USUAL = { least: 15_000, median: 16_000 };
+const FALLBACK = { least: 15_000, median: 16_000 };
 
-const delay = (micros: number): Micros => Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
+const clampDelay = (micros: number): Micros => Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
 
 /** Factors that convert a median to an exponential's mean, or to a Pareto's scale (alpha = 3). */
 const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };
@@ -21,25 +21,25 @@ const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };
 export function latencyAs(kind: LatencySpec['kind'], from: LatencySpec): LatencySpec {
   const typical = typicalOf(from);
   const sound = Number.isFinite(typical.median) && Number.isFinite(typical.least);
-  const { least, median } = sound ? typical : USUAL;
+  const { least, median } = sound ? typical : FALLBACK;
   switch (kind) {
     case 'constant':
-      return { kind, micros: delay(median) };
+      return { kind, micros: clampDelay(median) };
     case 'uniform':
-      return { kind, min: delay(least), max: delay(Math.max(least, 2 * median - least)) };
+      return { kind, min: clampDelay(least), max: clampDelay(Math.max(least, 2 * median - least)) };
     case 'exponential':
       return {
         kind,
-        min: delay(least),
-        mean: delay((median - least) * PER_MEDIAN.exponential),
+        min: clampDelay(least),
+        mean: clampDelay((median - least) * PER_MEDIAN.exponential),
       };
     case 'pareto':
-      return { kind, scale: delay(median * PER_MEDIAN.pareto), alpha: 3 };
+      return { kind, scale: clampDelay(median * PER_MEDIAN.pareto), alpha: 3 };
     case 'mixture': {
       const usual: LatencySpec = sound ? from : { kind: 'constant', micros: median };
       const parts = [
         { weight: 9, of: usual },
-        { weight: 1, of: { kind: 'constant' as const, micros: delay(10 * median) } },
+        { weight: 1, of: { kind: 'constant' as const, micros: clampDelay(10 * median) } },
       ];
       return { kind, parts };
     }

@@ -6,7 +6,10 @@ import { readAlike } from '../draft/same-name.ts';
 import type { ShownNames } from '../draft/same-name.ts';
 import { withServiceName, withWalletName } from './services.ts';
 
-/** A named item that others can refer to. Wallet names are scoped to their service. */
+/**
+ * A named item of the draft that other items can refer to. A wallet's name is scoped to its
+ * service.
+ */
 export type DraftEntity =
   | { readonly kind: EntityKind | 'service'; readonly id: string }
   | { readonly kind: 'wallet'; readonly id: string; readonly serviceId: string };
@@ -28,7 +31,7 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   const after = (name: string): string =>
     `-${name}-`.replace(`-${from}-`, () => `-${to}-`).slice(1, -1);
   let next = renameEntity(draft, 'site', from, to);
-  const call = (what: EntityKind, ids: readonly string[]): void => {
+  const renameAll = (what: EntityKind, ids: readonly string[]): void => {
     for (const id of ids) {
       const name = after(id);
       const isFree = !next[LISTS[what]].some((other) => other.id === name);
@@ -37,9 +40,9 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   };
   const idsOf = (things: readonly { readonly id: string }[]): string[] =>
     things.map(({ id }) => id);
-  call('host', idsOf(draft.hosts.filter(({ site }) => site === from)));
-  call('fibre', idsOf(draft.fibres.filter(({ a, b }) => a === from || b === from)));
-  call('cut', idsOf(draft.cuts));
+  renameAll('host', idsOf(draft.hosts.filter(({ site }) => site === from)));
+  renameAll('fibre', idsOf(draft.fibres.filter(({ a, b }) => a === from || b === from)));
+  renameAll('cut', idsOf(draft.cuts));
   return {
     ...next,
     sites: next.sites.map((site) => (site.region === from ? { ...site, region: to } : site)),
@@ -68,7 +71,10 @@ export function withName(draft: Scenario, entity: DraftEntity, to: string): Scen
 export interface InvalidName {
   readonly entity: DraftEntity;
   readonly text: string;
-  /** The names under which the page shows the ids that it knows. */
+  /**
+   * The display names of the ids that the page knows. A new name must not be confusable with one of
+   * them.
+   */
   readonly shownAs?: ShownNames;
 }
 

@@ -20,6 +20,11 @@ type DatatypeAction = Extract<
   { kind: 'act' }
 >;
 
+/**
+ * Fixes everything that refers to service `id` after its hosts or keys have changed. Clients and
+ * requests move to a remaining host or key, and interventions that have lost their target are
+ * dropped.
+ */
 export function repairServiceReferences(draft: Scenario, id: string): Scenario {
   const service = draft.services[id];
   if (!service) return draft;
@@ -74,7 +79,7 @@ function fittedWorkload(
   };
 }
 
-/** The generic requests that a key accepts, excluding actions specific to its data type. */
+/** Returns the generic requests that a key accepts, excluding actions specific to its data type. */
 export const supportedRequests = (
   service: ServiceSettings,
   key: string,
@@ -90,6 +95,7 @@ export const datatypeActions = (
   key: string,
 ): readonly DraftActionForm[] => keyActForms(service, key);
 
+/** Returns a data type's action with a placeholder value in each field. */
 export const blankAction = (
   { name, fields }: DraftActionForm,
   { initial }: ServiceSettings,
@@ -176,7 +182,7 @@ export function withWalletName(draft: Scenario, id: string, from: string, to: st
       ? { ...call, key: to }
       : call,
   );
-  return replicaHosts.reduce((next, one) => withKeyName(next, one, from, to), called);
+  return replicaHosts.reduce((next, serviceId) => withKeyName(next, serviceId, from, to), called);
 }
 
 function withKeyName(draft: Scenario, id: string, from: string, to: string): Scenario {
@@ -279,12 +285,13 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
   };
 }
 
+/** Returns the draft with `client` moved to `service`. */
 export function withServiceOf(draft: Scenario, client: string, service: string): Scenario {
-  const moved = draft.clients.map((each) => (each.id === client ? { ...each, service } : each));
-  const serviceOf = new Map(moved.map((each) => [each.id, each.service]));
+  const moved = draft.clients.map((other) => (other.id === client ? { ...other, service } : other));
+  const serviceOf = new Map(moved.map((other) => [other.id, other.service]));
   // A client that reads back another client's writes (`follows`) must use the same service as that client.
-  const clients = moved.map((each) =>
-    follower(each, (id) => (serviceOf.get(id) === each.service ? id : null)),
+  const clients = moved.map((other) =>
+    follower(other, (id) => (serviceOf.get(id) === other.service ? id : null)),
   );
   return repairServiceReferences({ ...draft, clients }, service);
 }

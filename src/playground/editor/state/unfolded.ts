@@ -24,9 +24,10 @@ export function sectionOf(path: string): string {
   return Object.hasOwn(SECTIONS, first) ? SECTIONS[first]! : first;
 }
 
+/** The scenario's fields that the editor shows as lists of collapsible items. */
 export const LISTED = [...Object.values(LISTS), 'timeline'] as const;
 export type Listed = (typeof LISTED)[number];
-const isListed = (list: string): list is Listed => LISTED.some((each) => each === list);
+const isListed = (list: string): list is Listed => LISTED.some((field) => field === list);
 
 const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
 
@@ -38,16 +39,16 @@ export function stillUnfolded(
   draft: Scenario,
   next: Scenario,
 ): ReadonlySet<string> {
-  const stands = (path: string): boolean => {
+  const keepsIndex = (path: string): boolean => {
     const [list = '', item] = path.split('.');
     if (item === undefined || !isListed(list)) return true;
     const before: readonly object[] = draft[list];
     const after: readonly object[] = next[list];
     if (before.length === after.length) return true;
-    const moved = before.findIndex((each, i) => !after[i] || identity(each) !== identity(after[i]));
+    const moved = before.findIndex((entry, i) => !after[i] || identity(entry) !== identity(after[i]));
     return moved < 0 || Number(item) < moved;
   };
-  const left = [...unfolded].filter(stands);
+  const left = [...unfolded].filter(keepsIndex);
   return left.length === unfolded.size ? unfolded : new Set(left);
 }
 

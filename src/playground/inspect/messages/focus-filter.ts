@@ -18,7 +18,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (operations.length > 0 && !operations.some(concerns)) return [];
     if (slot >= 0) return own.includes(slot) ? [line] : [];
     if (!isMultiReplicaEvent(line)) return [line];
-    const here = all.filter((one) => own.includes(one));
+    const here = all.filter((replicaSlot) => own.includes(replicaSlot));
     if (here.length === all.length) return [line];
     // This log line merges the events of several replicas. Keep only those of the displayed service.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];

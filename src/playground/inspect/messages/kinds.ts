@@ -1,6 +1,7 @@
 import type { LogEvent, Happening, Scenario } from '../../../engine/internal.ts';
 import type { Places } from '../../../ui/wording/places.ts';
 
+/** The categories by which the event log (the "feed") can be filtered. */
 export const FEED_KINDS = ['votes', 'copies', 'answers', 'repairs', 'faults', 'verdicts'] as const;
 export type FeedKind = (typeof FEED_KINDS)[number];
 
@@ -94,14 +95,14 @@ export const isMultiReplicaEvent = ({ event: note }: LogEvent): boolean =>
 export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.event.kind];
 
 /**
- * The repeat count to show beside an event-log line. It is 1 if the text already covers every occurrence, e.g. by
- * listing all affected replicas.
+ * Returns the repeat count to show beside a line of the event log. Returns 1 if the line's text
+ * already covers every occurrence, for example by listing all affected replicas.
  */
 export function repeatsOf({ count, all, event: note }: LogEvent): number {
   return note.kind === 'gathering' || count <= all.length ? 1 : count;
 }
 
-/** True if a log event involves `host`. Events about all replicas involve every host. */
+/** Returns true if a log event involves `host`. An event about all replicas involves every host. */
 export function concerns(
   line: LogEvent,
   host: string,
@@ -110,7 +111,7 @@ export function concerns(
 ): boolean {
   const { event: note, slot, all } = line;
   if (slot >= 0) return places.hostOfSlot(slot) === host;
-  if (isMultiReplicaEvent(line)) return all.some((one) => places.hostOfSlot(one) === host);
+  if (isMultiReplicaEvent(line)) return all.some((replicaSlot) => places.hostOfSlot(replicaSlot) === host);
   if (note.kind !== 'cut' && note.kind !== 'healed' && note.kind !== 'died') {
     return true;
   }

@@ -162,7 +162,10 @@ function OnScreen({
   );
 }
 
-/** Memoised: unchanged events keep their identity, so only new lines are rendered. */
+/**
+ * Renders one line of the log. It is memoised, and unchanged events keep their identity, so only
+ * new lines are rendered.
+ */
 const Line = memo(function FeedLine({
   line,
   textContext,

@@ -21,7 +21,7 @@ export interface SharedChartState {
   readonly columns: TimeBuckets;
   readonly bands: readonly TimeBand[];
   readonly violationTimes: readonly number[];
-  /** Index of the selected column. Null means always select the newest. */
+  /** The index of the selected column, or null to keep the newest column selected. */
   readonly selectedColumn: number | null;
   readonly onSelectColumn: (column: number | null) => void;
   readonly operations: readonly (readonly OperationRecord[])[];
@@ -40,14 +40,17 @@ interface ChartFrameProps {
 }
 
 const PLOT_HEIGHT = 120;
-/** Lines differ in dashes and markers too, so that colour is never the only cue. */
+/**
+ * The style of each line in a chart. Lines differ in their dashes and markers too, so that colour
+ * is never the only cue.
+ */
 const LINE_STYLES = [
   { colour: 'var(--ink)', marker: 'ring' },
   { colour: 'var(--act)', marker: 'square', dashes: '6 4' },
   { colour: 'var(--bad)', marker: 'cross', lineStyle: 'dotted' },
 ] as const;
 
-/** A column's values as text, for both the table and the chart's accessible value. */
+/** Returns a column's values as text, for both the table and the chart's accessible value. */
 function cellsOf(
   { shared: { metricsText, columns }, series }: ChartFrameProps,
   column: number,

@@ -15,7 +15,10 @@ interface LatencyChartProps {
   readonly figures: Pick<Figures, 'series' | 'live'>;
 }
 
-/** The median latency of each side, in milliseconds. A column of several seconds shows the slowest of them. */
+/**
+ * Plots the median latency of each side of the network, in milliseconds. A column that spans
+ * several seconds shows the highest median among those seconds.
+ */
 export function LatencyChart({ shared, scenario, figures }: LatencyChartProps) {
   const words = useMessages();
   const text = useLazy(loadDashboard);
