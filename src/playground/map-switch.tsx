@@ -10,8 +10,11 @@ import { hasPanel } from '../app/state/panels.ts';
 import './map-switch.css';
 
 /**
- * One button that names the map and counts its replicas. It opens the choice of both, and the legend. The button
- * shows a name only up to its comma, since the count of replicas tells the two maps of India apart.
+ * Shows a button with the map's name and its number of replicas. The button opens a menu for
+ * choosing the map and the replicas, and for showing the legend.
+ *
+ * The name is cut at its first comma, because the number of replicas is enough to tell the two maps
+ * of India apart.
  */
 export function MapSwitch() {
   const { words, screen } = useShell();

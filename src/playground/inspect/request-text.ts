@@ -16,7 +16,10 @@ function describeWrite(words: Messages, scenario: Scenario, write: OperationReco
   };
 }
 
-/** A request's answer and finding, short enough for one row. */
+/**
+ * Returns the answer that a request got and what was wrong with it, each short enough for a table
+ * row.
+ */
 export function briefText(
   words: Messages,
   { requests: text }: ProofMessages,
@@ -41,7 +44,10 @@ export function briefText(
   return { answer: answerText(words, scenario, request), finding: finding() };
 }
 
-/** What was wrong with a request, and what was expected. Empty if nothing was. */
+/**
+ * Explains what was wrong with a request, and which answer was expected. Returns '' if nothing was
+ * wrong.
+ */
 export function requestFinding(
   words: Messages,
   strings: ProofMessages,
@@ -105,7 +111,7 @@ export function requestFinding(
   return sentences().filter(Boolean).join(' ');
 }
 
-/** What the client was told. Empty if nothing yet. */
+/** Describes the reply that the client received. Returns '' if there is no reply yet. */
 export function answerText(words: Messages, scenario: Scenario, { record }: JudgedRequest): string {
   if (!record?.outcome) return '';
   const { headline, detail } = ticketText(words, record, askedHost(scenario, record));

@@ -4,9 +4,12 @@ import { perApp } from '../../app/state/per-app.ts';
 import type { InspectView } from '../../ui/kit/feature.ts';
 
 interface InspectState {
-  /** The view last shown, with which the drawer opens again. */
+  /** The view that was shown last. The drawer reopens with this view. */
   readonly view: InspectView | null;
-  /** The request that the user asked to have explained, in place of the caption's example. */
+  /**
+   * The request that the user asked to have explained. If null, the Why tab explains the example
+   * from the caption.
+   */
   readonly explainedRequest: { readonly run: Run; readonly request: JudgedRequest } | null;
 }
 

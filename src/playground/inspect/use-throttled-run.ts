@@ -8,9 +8,9 @@ import { useApp } from '../../ui/kit/context.ts';
 
 type RunView = Pick<State, 'scenario' | 'summary' | 'run'>;
 
-const MANY = 2000;
+const LARGE_RUN_OPERATIONS = 2000;
 /** Minimum time between updates for a large run, in wall-clock microseconds. */
-const PAUSE = 1_000_000;
+const THROTTLE_MICROS = 1_000_000;
 
 export function useThrottledRun(): RunView {
   const held = useRef<RunView | null>(null);
@@ -20,8 +20,8 @@ export function useThrottledRun(): RunView {
     if (last && last.summary === summary && last.run === run) return last;
     const same = last?.scenario === scenario && last.run === run && state.playing;
     const since = summary.time - (last?.summary.time ?? 0);
-    const soon = since >= 0 && since < PAUSE * state.speed.multiplier;
-    if (last && same && soon && summary.operations.length > MANY) return last;
+    const soon = since >= 0 && since < THROTTLE_MICROS * state.speed.multiplier;
+    if (last && same && soon && summary.operations.length > LARGE_RUN_OPERATIONS) return last;
     return (held.current = { scenario, summary, run });
   });
 }

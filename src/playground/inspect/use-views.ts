@@ -7,7 +7,10 @@ import type { InspectTab, InspectView } from '../../ui/kit/feature.ts';
 import { inspectTabs } from '../../ui/kit/registry.ts';
 import { inOpening } from '../../app/player/guided.ts';
 
-/** The tabs and views on offer, and which of them the open panel's id stands for. */
+/**
+ * Returns the Inspect drawer's available tabs and views, the current tab and view, and functions
+ * that change them. The current view follows from the id of the open panel.
+ */
 export function useViews() {
   const shell = useShell();
   const allTabs = inspectTabs();
@@ -25,11 +28,12 @@ export function useViews() {
   const wanted =
     allViews.find(({ panels }) => panel && panels?.includes(panel)) ?? last ?? allViews[0]!;
   const tab = allTabs.find(({ views }) => views.includes(wanted))!;
-  const views = tab.views.filter((one) => offered.includes(one));
-  const view = views.includes(wanted) ? wanted : (views.find((one) => one.standsIn) ?? views[0]!);
+  const views = tab.views.filter((candidate) => offered.includes(candidate));
+  const view = views.includes(wanted) ? wanted : (views.find((candidate) => candidate.standsIn) ?? views[0]!);
   useLayoutEffect(() => {
     store.setState({ view });
-    // The worker sends the log and the replicas' state only while their own id is open.
+    // Switch from the generic `inspect` id to the view's own panel id, because the worker sends the
+    // log and the replicas' state only while that panel is open.
     if (panel === 'inspect' && view.panels) openPanel(view.panels[0]!);
   }, [store, view, panel, openPanel]);
   const chooseView = (next: InspectView): void => {
@@ -37,7 +41,7 @@ export function useViews() {
     openPanel(next.panels?.[0] ?? 'inspect');
   };
   return {
-    tabs: allTabs.filter((one) => !isOpening || one.inOpening || one === tab),
+    tabs: allTabs.filter((candidate) => !isOpening || candidate.inOpening || candidate === tab),
     tab,
     views,
     view,

@@ -1,4 +1,7 @@
-/** Says when work could not be saved, was saved as a copy, is damaged, or has gone at a limit. */
+/**
+ * Banners that tell the user when their work could not be saved, was saved as a copy, is damaged,
+ * or was deleted because a limit was reached.
+ */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { loadWork } from './text/load.ts';
@@ -15,19 +18,23 @@ import type { WorkMessages } from './text/en.ts';
 
 const askBeforeLeaving = (event: Event): void => event.preventDefault();
 
-/** That runs are not saved is said once, and not for each. */
-const warningOf = ({ kind, id }: WorkItem): string => (kind === 'run' ? kind : id);
+/**
+ * Returns the key under which an item's "not saved" warning is dismissed. All runs share one key,
+ * so that the user is warned only once about runs.
+ */
+const warningKeyOf = ({ kind, id }: WorkItem): string => (kind === 'run' ? kind : id);
 
 export function WorkAlerts() {
   const text = useLazy(loadWork);
   const { unsavedItems, alerts } = useStore(useShell().app.work.status);
   const nameOf = useNames(text, [...unsavedItems, ...alerts.map(({ item }) => item)]);
-  // A further edit makes a new object, so its warning returns.
+  // The unsaved items that the user has downloaded. They are compared by identity, so a further
+  // edit, which creates a new object, brings the warning back.
   const [downloaded, setDownloaded] = useState<readonly WorkItem[]>([]);
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const onlyHere = unsavedItems.filter((item) => !downloaded.includes(item));
-  const atRisk = onlyHere.findLast((item) => !dismissed.includes(warningOf(item)));
-  // A reload finds a run in its address.
+  const atRisk = onlyHere.findLast((item) => !dismissed.includes(warningKeyOf(item)));
+  // An unsaved run does not count, because a reload restores it from the page's URL.
   const wouldLoseWork = onlyHere.some(({ kind }) => kind !== 'run');
   useEffect(() => {
     if (wouldLoseWork) addEventListener('beforeunload', askBeforeLeaving);
@@ -35,7 +42,7 @@ export function WorkAlerts() {
   }, [wouldLoseWork]);
   if (!text || !nameOf) return null;
   if (atRisk) {
-    const close = () => setDismissed([...dismissed, warningOf(atRisk)]);
+    const close = () => setDismissed([...dismissed, warningKeyOf(atRisk)]);
     const download = (): void => {
       exportItem(nameOf(atRisk), atRisk);
       if (atRisk.kind === 'run') close();
@@ -54,7 +61,7 @@ export function WorkAlerts() {
   return <AlertBanner text={text} nameOf={nameOf} alerts={alike} />;
 }
 
-/** One banner for all the alerts of one kind. */
+/** Shows a single banner for all the alerts of one kind. */
 function AlertBanner(props: {
   readonly text: WorkMessages;
   readonly nameOf: NameOf;
@@ -79,7 +86,7 @@ function AlertBanner(props: {
     return <Banner message={text.foundDamaged(named)} action={download} onClose={close} />;
   }
   const limit = kind === 'oldestRun' ? EARLIER_RUNS_MAX : LISTED_BRANCHES_MAX;
-  // A run that has a name is never dropped.
+  // Restore the run with a name, because named runs are never deleted at the limit.
   const keep = forEach(text.keep, (item) => work.restore({ ...item, name: nameOf(item) }));
   return <Banner message={text[kind]({ ...named, limit })} action={keep} onClose={close} />;
 }

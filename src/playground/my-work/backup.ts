@@ -1,4 +1,7 @@
-/** All of My work, and what the course and Practice remember, as one file. */
+/**
+ * Writes and restores a backup file, which holds every item of My work and the user's progress in
+ * the course and in Practice.
+ */
 import { newId, orNull, wholeItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';
 import type { WorkItem } from '../../app/state/work.ts';
@@ -6,7 +9,10 @@ import { decoded } from '../../formats/scenario/decode.ts';
 import { PROGRESS_RECORDS } from '../../entries/progress.ts';
 
 const KIND = 'my-work';
-/** Browsers store about 5 million characters for a site, and one takes up to three bytes. */
+/**
+ * The size limit of a backup file. Browsers store about 5 million characters per site, and a
+ * character takes up to three bytes.
+ */
 const BACKUP_BYTES_MAX = 20_000_000;
 
 type Stores = Pick<App, 'work' | 'storage'>;
@@ -20,7 +26,10 @@ export const backupText = ({ work, storage }: Stores): string =>
     Object.fromEntries(PROGRESS_RECORDS.map(({ field, read }) => [field, read(storage)])),
   );
 
-/** Looks only at the start, so that any other file goes on to its own reader unread. */
+/**
+ * Returns true if the file is a backup. Reads only the first bytes, so that a large file of another
+ * kind is not read in full here.
+ */
 export async function isBackup(file: Blob): Promise<boolean> {
   const start = await decoded(new Uint8Array(await file.slice(0, 400).arrayBuffer()));
   return new RegExp(`"kind"\\s*:\\s*"${KIND}"`).test(start);
@@ -28,13 +37,16 @@ export async function isBackup(file: Blob): Promise<boolean> {
 
 export interface Restored {
   readonly added: number;
-  /** Items that were in the list already. */
+  /** The number of items that were already in My work. */
   readonly known: number;
-  /** The places of damaged items in the file, from 1. */
+  /** The positions of the damaged items in the file, counted from 1. */
   readonly damaged: readonly number[];
 }
 
-/** Adds those that are not in the list, an older or newer version as a copy. Returns how many it added. */
+/**
+ * Adds the items that are not yet in My work, and returns how many were added. An older or newer
+ * version of an existing item is added as a copy.
+ */
 function merge(work: Stores['work'], items: readonly WorkItem[]): number {
   const keyOf = ({ savedAt, text }: WorkItem) => `${savedAt} ${text}`;
   const listed = work.list();
@@ -48,7 +60,10 @@ function merge(work: Stores['work'], items: readonly WorkItem[]): number {
   return added.length;
 }
 
-/** Adds the file's items to the list, and replaces none. Null if the file as a whole cannot be read. */
+/**
+ * Adds the file's items to My work without replacing any existing item, and merges the saved
+ * progress. Returns null if the file as a whole cannot be read.
+ */
 export async function restoreBackup(
   { work, storage }: Stores,
   file: Blob,

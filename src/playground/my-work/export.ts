@@ -5,7 +5,10 @@ import type { WorkItem } from '../../app/state/work.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { itemsText } from './backup.ts';
 
-/** A run file, which the commands read too, if that holds all of the item. Otherwise a list of this one item. */
+/**
+ * Serializes a saved run. Uses the run file format, which the command line can read too, if that
+ * format can hold everything in the item. Otherwise writes a backup file with just this item.
+ */
 function runText(item: WorkItem): string {
   const link = openStored(runOfItem(item));
   const isOneRun =
@@ -18,7 +21,10 @@ function runText(item: WorkItem): string {
   return file && openText(file).ok ? file : itemsText([item]);
 }
 
-/** A draft with errors, or a damaged item, is written as it is stored, so that nothing is left out. */
+/**
+ * Returns the contents of the file to which an item is exported. A draft with errors, or a damaged
+ * item, is written exactly as it is stored, so that nothing is lost.
+ */
 export function fileText(item: WorkItem): string {
   const { kind, text } = item;
   if (kind === 'run') return runText(item);

@@ -3,7 +3,10 @@ import { openFile } from './open-file.ts';
 
 const { dataset } = document.documentElement;
 
-/** A null `relatedTarget` means that the drag left the window or was cancelled. */
+/**
+ * Hides the drop hint when the drag leaves the window or is cancelled, which is when
+ * `relatedTarget` is null.
+ */
 function hideHintOnLeave({ relatedTarget }: DragEvent): void {
   if (relatedTarget === null) delete dataset['dropping'];
 }

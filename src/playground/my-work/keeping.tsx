@@ -6,7 +6,10 @@ import { backupText } from './backup.ts';
 import { askToPersist } from './persist.ts';
 import type { WorkMessages } from './text/en.ts';
 
-/** Exports the whole list, and warns where the browser may delete it. */
+/**
+ * Shows a button that exports all of My work, and a warning if the browser may evict the site's
+ * storage.
+ */
 export function Keeping({ text }: { readonly text: WorkMessages }) {
   const { app } = useShell();
   const [isAtRisk, setAtRisk] = useState(false);

@@ -1,4 +1,7 @@
-/** What an item is called, until the user names it. */
+/**
+ * Provides the display names of the items in My work, and generates a name for any item that the
+ * user has not named.
+ */
 import { modeOfRun } from '../../app/run/branch-tree.ts';
 import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
@@ -12,7 +15,10 @@ import type { Load } from '../../ui/kit/lazy.ts';
 import type { Texts } from '../../ui/systems/load-system.ts';
 import type { WorkMessages } from './text/en.ts';
 
-/** The list is read anew at each change, and decoding a run takes milliseconds. */
+/**
+ * A cache of decoded runs, keyed by their stored text. The list of items is read again after every
+ * change, and decoding a run takes milliseconds.
+ */
 const decoded = new Map<string, LinkContent | null>();
 const DECODED_MAX = 64;
 
@@ -39,12 +45,15 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
   'message',
 ]);
 
-/** A run's title quotes this many names of its branches. */
+/** The maximum number of branch names that a run's generated title quotes. */
 const NAMES_MAX = 3;
 
 export type NameOf = (item: WorkItem) => string;
 
-/** Null until the names of the runs among `items` have loaded. */
+/**
+ * Returns a function that gives an item's display name. Returns null until the texts needed for the
+ * names have loaded.
+ */
 export function useNames(
   text: WorkMessages | null | undefined,
   items: readonly WorkItem[],

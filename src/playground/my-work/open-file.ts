@@ -1,9 +1,9 @@
 /**
- * Opens a file of any kind. A drop on the page and _Open a file_ both come here.
+ * Opens a file of any kind, whether it was dropped on the page or chosen with _Open a file_.
  *
- * A history may have hundreds of megabytes, so it is recognized by its name or its beginning, and only a worker reads all
- * of it. Any other file is read whole, and goes to the first reader that accepts it. If none does, the reader for which
- * it seems to be meant reports the error.
+ * A history may have hundreds of megabytes, so it is recognized by its name or its first bytes, and
+ * only a worker reads all of it. Any other file is read in full, and is passed to the first reader
+ * that accepts it. If no reader does, the most likely reader reports the error.
  */
 import { createStore } from 'zustand/vanilla';
 import { openText, textOfFile } from '../../app/persistence/documents.ts';
@@ -16,9 +16,16 @@ import { isBackup, restoreBackup } from './backup.ts';
 import type { Restored } from './backup.ts';
 import { loadForms } from './open.ts';
 
-/** What My work has to say about a file that did not open on a page of its own. */
+/**
+ * The result that the My work page reports for a file that did not open on another page: an error,
+ * or the counts of a restored backup.
+ */
 type FileOutcome = OpenProblem | 'unknownFile' | Restored;
 
+/**
+ * Returns the app's store with the name and the outcome of the last file that My work has to report
+ * on.
+ */
 export const lastFileOf = perApp(() =>
   createStore<{ readonly name: string; readonly outcome: FileOutcome | null }>(() => ({
     name: '',
@@ -32,13 +39,16 @@ const HISTORY_TEXT =
   /\binvoke\b|\bjepsen\b|[":](?:process|events|sessions|valid\?|input|clientid)["\s]/i;
 const JSON_NAME = /\.json[c5]?$/i;
 const SCENARIO_TEXT = /(?:^|[{,])\s*["“']?(?:scenario|sites|scoreboard|readings)["”']?\s*:/m;
-/** The page and the commands write these for other programs: tables, reports, pictures and traces. */
+/**
+ * Matches the names of files that this app exports for other programs, and does not open as runs:
+ * tables, reports, images and traces.
+ */
 const RESULT_NAME = /\.(?:csv|html?|svg|png|pdf|pptx|trace(?: \(\d+\))?\.\w+)$/i;
 
 export async function openFile(app: App, file: File): Promise<void> {
   const lastFile = lastFileOf(app);
   lastFile.setState({ outcome: null });
-  // A folder, or a file that was moved after it was chosen, cannot be read.
+  // The read fails for a folder, and for a file that was moved after it was chosen.
   const beginning = await file
     .slice(0, BEGINNING_BYTES)
     .arrayBuffer()
@@ -77,7 +87,10 @@ async function openByKind(app: App, file: File, beginning: string): Promise<File
   return JSON_NAME.test(file.name) ? openRun(app, file) : 'unknownFile';
 }
 
-/** If the file has an error, a notice names it and its line. */
+/**
+ * Opens the file as a run or a scenario. If the file has an error, a notice shows the error and its
+ * line.
+ */
 async function openRun({ actions }: App, file: File): Promise<null> {
   actions.openPanel(null);
   await actions.openTextFile(file);

@@ -11,14 +11,14 @@ import { loadForms, openPastedLink } from './open.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
-const MOST_NAMED = 10;
+const MAX_LISTED_DAMAGED = 10;
 
 export function OpenOther({
   text,
   forms,
 }: {
   readonly text: WorkMessages;
-  /** Null while they load. */
+  /** The openers for each kind of item, or null while they are loading. */
   readonly forms: readonly WorkItemOpener[] | null;
 }) {
   const labels = usePanelChunk(loadPanels)?.system;
@@ -26,7 +26,8 @@ export function OpenOther({
   const [pasted, setPasted] = useState('');
   const lastFile = lastFileOf(app);
   const { name, outcome } = useStore(lastFile);
-  // The message is about this visit to the page, and must not return on the next one.
+  // Clear the message about the last file when the user leaves this page, so that it does not
+  // reappear later.
   useEffect(
     () =>
       app.store.subscribe(({ page }) => {
@@ -37,7 +38,7 @@ export function OpenOther({
   if (!labels) return null;
   const restored = typeof outcome === 'string' ? null : outcome;
   const damaged = restored?.damaged ?? [];
-  const places = damaged.slice(0, MOST_NAMED).join(', ');
+  const places = damaged.slice(0, MAX_LISTED_DAMAGED).join(', ');
   const message =
     typeof outcome === 'string'
       ? text[outcome]({ name })

@@ -1,4 +1,7 @@
-/** Takes each kind of work to the form that edits it. */
+/**
+ * Finds the opener (`WorkItemOpener`) for each kind of item in My work. An opener shows the item on
+ * the page that edits it.
+ */
 import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
 import type { App } from '../../app/state/app.ts';
 import type { WorkKind } from '../../app/state/work.ts';
@@ -6,7 +9,10 @@ import { fragmentIn, queryIn } from '../../formats/link/address.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { installedFeatures } from '../../ui/kit/registry.ts';
 
-/** A run opens on the map. Its file needs no reader of its own. */
+/**
+ * The opener for saved runs, which open on the map. It reads no files, because the core itself
+ * opens run files.
+ */
 const RUN_FORM: WorkItemOpener = {
   kinds: ['run'],
   readFile: () => null,
@@ -27,7 +33,10 @@ export const formOf = (
   kind: WorkKind,
 ): WorkItemOpener | undefined => forms.find(({ kinds }) => kinds.includes(kind));
 
-/** Opens a link to a form's content or to a run, whichever site it points at. */
+/**
+ * Opens a pasted link to a run, or to content that one of the openers handles. The link's host is
+ * ignored, so links to other copies of the app work too.
+ */
 export function openPastedLink(app: App, forms: readonly WorkItemOpener[], link: string): void {
   const query = queryIn(link);
   if (forms.some(({ openQuery }) => openQuery?.(app, query))) return;

@@ -38,7 +38,8 @@ export function MyWork() {
   const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
   const status = useRef<HTMLOutputElement>(null);
   const nameOf = useNames(text, [...items, ...deleted]);
-  // The forms are a large download. An empty list does not need them, and is shown first.
+  // The openers are a large download. An empty list does not need them, so delay the download until
+  // that list has been shown.
   const isLoading = items.length === 0 && !(text && nameOf);
   const forms = useLazy(isLoading ? null : loadForms, app.actions.reportPanelLoadFailure);
   if (!text || !nameOf || (!forms && items.length > 0)) return null;
@@ -46,7 +47,8 @@ export function MyWork() {
   const hasProgress = PROGRESS_RECORDS.some(
     ({ read }) => Object.keys(read(app.storage)).length > 0,
   );
-  // The pressed button disappears in both cases, so the focus moves to the message.
+  // Both deleting and restoring unmount the pressed button, so they move the focus to the status
+  // message.
   const remove = (item: WorkItem): void => {
     app.work.remove(item.id);
     setDeleted([...deleted, item]);

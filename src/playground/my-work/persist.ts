@@ -2,7 +2,10 @@ import type { App } from '../../app/state/app.ts';
 
 let answer: Promise<boolean> | undefined;
 
-/** Asks the browser never to evict this site's storage. Firefox asks the user, so it is asked once for each page. */
+/**
+ * Asks the browser never to evict this site's storage, and resolves to true if it agrees. Firefox
+ * prompts the user, so the request is made only once per page load.
+ */
 export const askToPersist = (): Promise<boolean> =>
   (answer ??= Promise.resolve(navigator.storage?.persist?.() ?? false).catch(() => false));
 

@@ -18,9 +18,12 @@ export function WorkRow(props: {
   readonly text: WorkMessages;
   readonly item: WorkItem;
   readonly name: string;
-  /** True for the user's own run, which would be saved again at once if it were deleted. */
+  /**
+   * True if this is the run that the user is working on. It has no Delete button, because it would
+   * be saved again at once.
+   */
   readonly isCurrent: boolean;
-  /** Undefined if no feature edits this kind of item. */
+  /** The opener for this kind of item, or undefined if no installed feature edits it. */
   readonly form: WorkItemOpener | undefined;
   readonly onDelete: () => void;
 }) {

@@ -1,4 +1,7 @@
-/** The opening's captions. They follow its readings, so they stay true under any seed. */
+/**
+ * The captions of the opening, which is the guided first minute. They are built from values
+ * measured in the run ("readings"), so they are true for any seed.
+ */
 import type { CaptionText, Guided } from '../../app/player/script.ts';
 import type { RunSummary, State } from '../../app/state/state.ts';
 import { DOUBLE_SPEND } from './double-spend.ts';
@@ -21,7 +24,8 @@ export function openingCaption(
   const { opening } = words;
   switch (caption) {
     case 'agree':
-      // Only the first sentence explains the wallet, so it stays while the first payment is told below it.
+      // Keep the first sentence on screen while the first payment is described below it, because no
+      // other caption explains the wallet.
       return plainCaption(opening.hello, agreeText(words, readings));
     case 'parted':
       return partedText(words, readings, run.summary);

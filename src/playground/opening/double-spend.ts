@@ -1,4 +1,7 @@
-/** What happens in the opening. The lesson `story` shows a class the same events. */
+/**
+ * The events of the guided opening, in which two clients pay from the same wallet during a
+ * partition. The lesson with the id `story` shows the same events to a class.
+ */
 import { ISLAND, lessonPayment, unanswered } from '../../formats/lesson/builders.ts';
 
 const AMOUNTS = { asha: 400, ravi: 300 };

@@ -17,8 +17,8 @@ export function EndCard() {
 }
 
 /**
- * Waits for the worker to replace the opening's run. If the next run is a new one with customers, a notice says why
- * the wallet has changed.
+ * Waits for the worker to replace the opening's run. If the next run is a fresh one with background
+ * traffic, shows a notice that explains why the wallet's balance has changed.
  */
 function announceCustomers(store: App['store']): void {
   const stop = store.subscribe(({ run }, before) => {
@@ -38,14 +38,14 @@ function Card() {
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
   useEffect(() => writeMark(storage, OPENING_MARK), [storage]);
-  const doors =
+  const exits =
     !isPresenterView && hasPanel('learn')
       ? (['learn', 'cap', 'free'] as const)
       : (['free'] as const);
-  const leaveFor = (door: (typeof doors)[number]) => () => {
-    if (door === 'free') announceCustomers(store);
+  const leaveFor = (exit: (typeof exits)[number]) => () => {
+    if (exit === 'free') announceCustomers(store);
     actions.skipOpening();
-    if (door !== 'free') actions.openPanel(door);
+    if (exit !== 'free') actions.openPanel(exit);
   };
   return linkTerms(
     <>
@@ -73,7 +73,7 @@ function Card() {
             ))}
           </dl>
           <div className="doors">
-            {doors.map((door, index) => (
+            {exits.map((door, index) => (
               <button
                 key={door}
                 ref={index === 0 ? first : null}

@@ -16,7 +16,10 @@ import { promptOf } from '../../app/player/guided.ts';
 /** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */
 const SKIP_DELAY_MS = 250;
 
-/** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
+/**
+ * Returns the latest log event about one of the user's own operations since the last intervention.
+ * Ignores lost messages.
+ */
 function latestUserEvent({ eventLog, run, playhead }: State): LogEvent | null {
   const since = run.interventions.findLast(({ at }) => at <= playhead)?.at ?? 0;
   const lines = eventLog?.lines.filter(
@@ -56,7 +59,7 @@ function Hop({ inspectorText }: { readonly inspectorText: InsideMessages }) {
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
   const words = useMessages();
-  const [playhead, caption, isShown, isThere] = useApp(
+  const [playhead, caption, isShown, isCaughtUp] = useApp(
     useShallow((state) => [
       state.playhead,
       spokenCaption(captionText(words, state)),
@@ -64,7 +67,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.summary.time === state.playhead,
     ]),
   );
-  // This code loads lazily, so a quick first press may have made a hop already. The first caption was on screen before it.
+  // This code is loaded lazily, so a quick user may have advanced by a hop before it mounts. In
+  // that case the first caption has already been shown, and the current sentence has not.
   const isLate = useApp(
     ({ guided }) =>
       !!guided && guided.index > 0 && guided.caption === guided.script.steps[0]!.caption,
@@ -86,8 +90,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       last.current = { sentence: sentence ?? current.sentence, caption, playhead, captionAt };
       setCaption(captionAt === playhead ? null : sentence);
     }
-    if (!isThere || last.current.playhead === playhead) return undefined;
+    if (!isCaughtUp || last.current.playhead === playhead) return undefined;
     const passing = setTimeout(proceed, SKIP_DELAY_MS);
     return () => clearTimeout(passing);
-  }, [isShown, isThere, sentence, caption, playhead, proceed, setCaption]);
+  }, [isShown, isCaughtUp, sentence, caption, playhead, proceed, setCaption]);
 }

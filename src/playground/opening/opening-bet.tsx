@@ -15,12 +15,13 @@ interface Bet {
   readonly question: 'paid' | 'left';
   readonly isOpen: boolean;
   readonly options: readonly Option[];
-  /** Null until the run has produced it. */
+  /** The correct answer, or null until the run has produced it. */
   readonly correct: Option | null;
 }
 
 function betAt({ step, phase, readings }: Guided): Bet | null {
-  // A question is open only in a step that waits for the user, so nothing but their own press takes it away.
+  // Accept answers only in a step that waits for the user, so that the question never disappears
+  // before the user presses a button.
   const isOpen = phase === 'waiting' || step.id === 'verdict';
   if (step.question === 'paid') {
     // A payment that timed out may have happened, so neither answer is right.

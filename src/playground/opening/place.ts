@@ -1,4 +1,8 @@
-/** The opening has no address, so the tab keeps its latest prompt for a reload, with the earlier ones for Undo. */
+/**
+ * Saves the user's position in the guided opening, so that a reload resumes there. The opening has
+ * no URL, so the position is kept in the tab's storage. It consists of a checkpoint for the latest
+ * prompt, and the earlier checkpoints for Undo.
+ */
 import { orNull } from '../../app/my-work/library.ts';
 import { readRunText, writeRunText } from '../../app/persistence/saved.ts';
 import { inOpening, isBeforeFirstPrompt, isScriptOver } from '../../app/player/guided.ts';
@@ -19,7 +23,7 @@ interface StoredCheckpoint extends Omit<Checkpoint, 'guided'> {
 
 interface Place {
   readonly checkpoints: readonly StoredCheckpoint[];
-  /** On in the opening that goes step by step. */
+  /** True if the user chose the version of the opening that advances one message at a time. */
   readonly reducedMotion: boolean;
 }
 
@@ -28,7 +32,10 @@ function toStored({ guided, ...moment }: Checkpoint): StoredCheckpoint {
   return { ...moment, stepId: step.id, progress };
 }
 
-/** Null if nothing is stored, or it is damaged, or it belongs to a release with other steps or another engine. */
+/**
+ * Returns the stored position. Returns null if none is stored, if it is damaged, or if it was saved
+ * by a release with different steps or a different engine.
+ */
 const storedPlace = ({ tabStorage }: App): Place | null =>
   orNull(() => {
     const place: Place = JSON.parse(readRunText(tabStorage, PLACE_KEY));
@@ -55,11 +62,16 @@ function resume({ store, actions, player }: App, place: Place): void {
   if (latest.guided.chosenOption !== null) player.choose(latest.guided.chosenOption);
 }
 
-/** `hasBegun`: the page started with the opening, as on a first visit. */
+/**
+ * Resumes the opening at its stored position, if appropriate, and from then on saves the position
+ * at every prompt. `hasBegun` is true if the page started with the opening, as it does on a first
+ * visit.
+ */
 export function keepPlace(app: App, hasBegun: boolean): void {
   const { store, player, tabStorage } = app;
   const place = storedPlace(app);
-  // While this code was on its way, the user may have skipped the opening.
+  // Check that the opening is still showing, because the user may have skipped it while this code
+  // was loading.
   if (place && (hasBegun ? inOpening(store.getState()) : isReload())) resume(app, place);
   const save = (state: State): void => {
     const { guided, run, page, reducedMotion } = state;

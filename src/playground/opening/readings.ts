@@ -1,6 +1,7 @@
 /**
- * The opening's readings, under the names that lessons use. They are taken from the run's summary, because the code
- * that evaluates readings in the worker is not part of the first load.
+ * Computes the opening's "readings": named values of the run that its captions and conditions use.
+ * The names are the same as in lessons. The values are taken from the run's summary, because the
+ * worker's code for evaluating readings is not part of the first load.
  */
 import type { OperationRecord, ReadingValues } from '../../engine/internal.ts';
 import type { Frame } from '../../app/state/app.ts';
@@ -31,7 +32,7 @@ export function openingReadings(
     'ravi.lastRead': latest('ravi', 'read')?.seen?.data ?? null,
     waiting: operations.filter(({ outcome }) => outcome === null).length,
     largestSide: Math.max(...groups.map(({ replicaCount }) => replicaCount)),
-    // Lessons have no names for the rest.
+    // The remaining readings exist only in the opening, and not in lessons.
     violationCount: summary.violations.length,
     leaderBeforeCut: isWhole ? summary.leader : (previous['leaderBeforeCut'] ?? null),
     agreedBalance: isWhole && summary.agree && balances.length === 1 ? balances[0]! : null,

@@ -1,3 +1,9 @@
+/**
+ * The script of the opening, which is the guided first minute. The user cuts the network, and sees
+ * a payment refused on the minority side. The same payments are then replayed in the available (AP)
+ * mode, where both succeed and overdraw the wallet until the network is repaired.
+ */
+
 import type { Script, Step } from '../../app/player/script.ts';
 import { CURTAIN, OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
@@ -15,7 +21,10 @@ const { fibres, where } = mumbai.cuts[0]!;
 const NOBODY_WAITS: Condition = ['waiting', 'is', 0];
 const RAVI_ANSWERED: Condition = ['ravi.outcome', 'in', ['ok', 'declined', 'failed', 'unknown']];
 
-/** True if the cut leaves Asha with two replicas and Ravi with the majority, as the captions say. */
+/**
+ * Returns true if the cut leaves the client Asha with a minority of two replicas and the client
+ * Ravi with the majority, as the captions assume.
+ */
 function makesTwoSides(scenario: Scenario, cutFibres: readonly string[]): boolean {
   const host = (client: string): string =>
     scenario.clients.find(({ id }) => id === client)?.host ?? '';
@@ -39,15 +48,16 @@ const firstStep = (seed: number): Step => ({
   id: 'hello',
   start: { run: blankRun(OPENING_SCENARIO, seed), at: CURTAIN },
   until: { after: 0 },
-  // The sentence has been on screen since before the script loaded.
+  // The pause is short, because this caption was already on screen before the script loaded.
   pauseMs: 400,
   caption: 'hello',
   reveals: ['languages', 'refusals'],
 });
 
-/** Steps with the same id share a layout in opening.css. */
+/** The steps after the first. Steps with the same id share a layout in opening.css. */
 const LATER_STEPS: readonly Step[] = [
-  // The map moves while the user is still reading the first sentence.
+  // Start the first payment at once, so that the map is animated while the user is still reading
+  // the first sentence.
   {
     id: 'hello',
     actions: [lessonPayment('asha', FIRST_AMOUNT)],
@@ -64,7 +74,7 @@ const LATER_STEPS: readonly Step[] = [
     id: 'agree',
     actions: [lessonRead('ravi')],
     until: { after: 150_000, conditions: [NOBODY_WAITS] },
-    // Short, since the user has already read the first part of this caption.
+    // The pause is short, because the user has already read the first part of this caption.
     pauseMs: 1500,
     reveals: ['refusals'],
   },
@@ -97,7 +107,8 @@ const LATER_STEPS: readonly Step[] = [
     question: 'paid',
     reveals: [],
   },
-  // The refusal, the majority's answer and the violation are the story, so each waits for a press.
+  // The refusal, the majority's answer and the violation are the key results, so each of these
+  // steps waits for the user to press Next.
   {
     id: 'refused',
     until: { after: 100_000, conditions: [NOBODY_WAITS] },
@@ -148,7 +159,8 @@ const LATER_STEPS: readonly Step[] = [
     caption: 'repairing',
     question: 'left',
   },
-  // The closing card covers the map, and a presenter may still be talking.
+  // Wait for a press before showing the closing card, because it covers the map while a presenter
+  // may still be talking about it.
   { id: 'settled', pauseMs: Infinity, question: 'left', ...REPAIRED },
   { id: 'end', prompt: 'exit', ...REPAIRED },
 ];

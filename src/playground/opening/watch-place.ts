@@ -4,12 +4,16 @@ import type { App } from '../../app/state/app.ts';
 
 export const PLACE_KEY = 'cap-local-opening';
 
-/** Loads the code that keeps the opening's place, once there is a place to resume or to keep. */
+/**
+ * Lazy-loads the code that saves and resumes the user's position in the opening, as soon as there
+ * is a stored position or the opening reaches its first prompt.
+ */
 export function watchPlace(app: App): void {
   const hasBegun = inOpening(app.store.getState());
   const load = (): void => {
     stop();
-    // Without that code, a reload only starts the opening again.
+    // Ignore a failure to load. The only consequence is that a reload starts the opening from the
+    // beginning.
     import('./place.ts').then(
       ({ keepPlace }) => keepPlace(app, hasBegun),
       () => undefined,

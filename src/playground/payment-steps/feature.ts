@@ -4,7 +4,10 @@ const id = 'payment';
 
 export const feature: Feature = {
   sheets: [{ id, modeless: true, load: async () => (await import('./panel.tsx')).PaymentPanel }],
-  /** The panel shows for as long as the user steps. It makes way for another, such as Faults, and then returns. */
+  /**
+   * Keeps the panel open while the user steps through a payment. Another panel, such as Faults, may
+   * replace it, and it reopens when that panel closes. Closing the panel itself ends the stepping.
+   */
   onStart({ app: { store, actions } }) {
     store.subscribe(({ steppedPaymentAt, panel }, before) => {
       if (steppedPaymentAt === before.steppedPaymentAt && panel === before.panel) return;

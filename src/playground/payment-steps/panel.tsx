@@ -1,4 +1,7 @@
-/** One payment, stop by stop. The map and every fault stay in reach. */
+/**
+ * The panel that steps through one payment, pausing at each milestone (a "stop"). It is not modal,
+ * so the user can still use the map and inject faults.
+ */
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { currentMode, isVoted } from '../../app/run/main-service.ts';
@@ -21,7 +24,8 @@ export function PaymentPanel() {
   const payment = useApp(({ summary: { payment }, steppedPaymentAt }) =>
     payment?.operation.invokedAt === steppedPaymentAt ? payment : undefined,
   );
-  // As after Undo, a rewind, or a return to this panel by the browser's history.
+  // Close the panel if the payment is no longer part of the run on screen. That happens after Undo,
+  // after a rewind, or when the browser's history returns to this panel.
   const isGone = useApp(
     ({ run, playhead, steppedPaymentAt: sentAt }) =>
       sentAt === null || playhead < sentAt || !run.interventions.some(({ at }) => at === sentAt),
@@ -57,7 +61,7 @@ function Steps({ text, payment }: { readonly text: StepsText; readonly payment: 
   const canCrash = host !== null && !state.summary.downHosts.includes(host);
   const isInDoubt = state.summary.unansweredPayment?.effect.result === 'open';
   const playOn = (): void => {
-    // The table stays until the payment's fate is known.
+    // Keep the panel open until it is known whether the payment took effect.
     if (isLast && !isInDoubt) actions.openPanel(null);
     actions.play(true);
   };

@@ -1,4 +1,7 @@
-/** What each replica itself knows of the payment, whatever its client has been told. */
+/**
+ * Shows what each replica knows about the payment, which may differ from the reply that the client
+ * has received.
+ */
 import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import { rupees } from '../../ui/text/format.ts';
 import { placeName } from '../../ui/text/names.ts';

@@ -1,4 +1,7 @@
-/** What the panel says of a payment at its latest stop. */
+/**
+ * Builds the text of the step-by-step payment panel: a description of the payment's current state,
+ * and its list of milestones ("stops").
+ */
 import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
 import { PAYMENT_STOPS } from '../../engine/internal.ts';
@@ -15,7 +18,10 @@ export type SteppedRun = Pick<State, 'scenario' | 'summary' | 'mode' | 'run' | '
 export interface StepsView {
   readonly headline: string;
   readonly line: string;
-  /** Those reached, in the order in which they were, and then those that may still come. */
+  /**
+   * The milestones already reached, in the order in which they were reached, followed by those that
+   * may still come.
+   */
   readonly stops: readonly { readonly label: string; readonly isReached: boolean }[];
 }
 

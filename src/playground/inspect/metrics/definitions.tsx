@@ -83,7 +83,10 @@ function recentReads({ operations, time }: RunSummary): readonly OperationRecord
   );
 }
 
-/** Ids of the operations that revealed a violation since the replicas last converged or the mode changed. */
+/**
+ * Returns the ids of the operations that revealed a violation since the replicas last converged or
+ * the mode changed.
+ */
 function blamedSince({ violations, epoch }: RunSummary): readonly number[] {
   const own = violations.filter(({ inherited }) => !inherited);
   return own.slice(own.length - epoch.violations).map(({ blame }) => blame);

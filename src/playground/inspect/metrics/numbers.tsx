@@ -20,24 +20,26 @@ export interface MetricsSectionProps {
   readonly summary: RunSummary;
 }
 
-const tookOf = (operation: OperationRecord): number => operation.finishedAt - operation.invokedAt;
+const latencyOf = (operation: OperationRecord): number => operation.finishedAt - operation.invokedAt;
 
-/** The latency table. Clicking a value lists the operations that took at least that long. */
+/**
+ * Shows the table of latencies. Clicking a value lists the operations that took at least that long.
+ */
 export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
-  const found = (kind: 'read' | 'write', least: number): readonly number[] =>
+  const idsSlowerThan = (kind: 'read' | 'write', least: number): readonly number[] =>
     idsOf(
       summary.operations.filter(
         (operation) =>
           operation.outcome === 'ok' &&
           (operation.op.f === 'read') === (kind === 'read') &&
-          tookOf(operation) >= least,
+          latencyOf(operation) >= least,
       ),
     );
   const cell = (kind: 'read' | 'write', least: number | null): ReactNode =>
     least === null ? (
       metricsText.noneYet
     ) : (
-      <OperationsLink count={1} ids={() => found(kind, least)}>
+      <OperationsLink count={1} ids={() => idsSlowerThan(kind, least)}>
         <span aria-hidden="true">{duration(least)}</span>
         <span className="sr-only">
           {metricsText.slower({ operationKind: metricsText[NAMES[kind]], minLatency: least })}
@@ -64,7 +66,7 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
             id: kind,
             cells: [
               metricsText[NAMES[kind]],
-              <OperationsLink key="many" count={n} ids={() => found(kind, 0)} fallback={count(0)}>
+              <OperationsLink key="many" count={n} ids={() => idsSlowerThan(kind, 0)} fallback={count(0)}>
                 {count(n)}
               </OperationsLink>,
               cell(kind, p50),
@@ -108,15 +110,15 @@ export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
   const ids = (): readonly number[] => idsOf(operationsWithReplies(summary.operations));
   // The operations list shows one service and key at a time. If there are several, pass 0 to disable the link to it.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
-  const each = (messages: number): string => (messages / answered).toFixed(1);
+  const perAnswer = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = metricsText.messagesAll({
     messageCount: sent,
     answerCount: answered,
-    messagesPerAnswer: each(sent),
+    messagesPerAnswer: perAnswer(sent),
   });
   const sentForThem = metricsText.messagesServing({
     messageCount: serving,
-    messagesPerAnswer: each(serving),
+    messagesPerAnswer: perAnswer(serving),
   });
   return (
     <>

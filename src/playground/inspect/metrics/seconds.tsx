@@ -47,7 +47,7 @@ function cellsOf(
   ];
 }
 
-/** The dashboard's charts as a table. */
+/** Shows the data of the dashboard's charts as a collapsible table, with one row per second. */
 export function SecondsSection() {
   const text = usePanelChunk(loadDashboard);
   const isAskedFor = useApp(({ panel }) => panel === 'series');

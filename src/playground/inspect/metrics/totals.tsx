@@ -10,7 +10,10 @@ import { windowLabel } from '../../../ui/wording/outcomes.ts';
 import { sideTitle } from '../../../ui/wording/sides.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 
-/** The totals of the latest fault's window, or of the whole run. Each opens its requests. */
+/**
+ * Shows the totals for the time window of the latest fault, or for the whole run. Clicking a total
+ * lists the requests that it counts.
+ */
 export function Totals() {
   const words = useMessages();
   const text = usePanelChunk(loadDashboard);
@@ -22,9 +25,9 @@ export function Totals() {
   if (!text) return null;
   const { answered, count } = words.outcomes;
   const { sides, availability, latency, later } = outcomes;
-  const total = (filter: RequestFilter, said: string) => (
-    <button key={said} type="button" title={text.showRequests} onClick={() => openRequests(filter)}>
-      {said}
+  const total = (filter: RequestFilter, label: string) => (
+    <button key={label} type="button" title={text.showRequests} onClick={() => openRequests(filter)}>
+      {label}
     </button>
   );
   const counted = (

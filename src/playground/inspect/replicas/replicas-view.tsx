@@ -25,7 +25,8 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
   const [scenario, inspection, inspected] = useApp(
     useShallow((state) => [state.scenario, state.inspection, state.inspectedHost]),
   );
-  // Without a choice, begin with the leader, and stay with that replica if another is elected.
+  // If no replica is selected yet, select the leader. The selection does not change when another
+  // leader is elected.
   const { app } = useShell();
   useEffect(() => {
     const host = app.store.getState().summary.leader ?? focusOf(scenario).settings.hosts[0];
@@ -38,7 +39,8 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
   );
   const [chosen, choose] = useState('');
   const services = Object.keys(scenario.services);
-  // A host may run several services.
+  // A host may run several services. Prefer the service that the user chose, then the one on
+  // screen, then any other that the host runs.
   const service =
     [chosen, focusOf(scenario).service, ...services].find((id) =>
       scenario.services[id]?.hosts.includes(inspected ?? ''),
@@ -124,7 +126,7 @@ function Parts({
 }) {
   const { inspection } = replica;
   const { inspector } = inspectorContext.textContext.inspectorText;
-  const running = inspectorContext.inspection.replicas.find((one) => one.inspection)?.inspection;
+  const running = inspectorContext.inspection.replicas.find((candidate) => candidate.inspection)?.inspection;
   const OnScreen = running && PROTOCOL_UI[running.protocol];
   return (
     <>

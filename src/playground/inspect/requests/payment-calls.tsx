@@ -30,7 +30,10 @@ function approachOf({ table: { calls, request }, operation }: Trail, scenario: S
     : 'retry';
 }
 
-/** Where a payment takes several calls between services: those of the payment that the map follows. */
+/**
+ * Lists the calls between services for the payment that the map is following. Renders nothing
+ * unless the scenario's payments consist of several such calls.
+ */
 export function PaymentCalls() {
   const flowContext = useFlowWords();
   const hasFlows = useApp(({ summary }) => Boolean(summary.flows));

@@ -1,4 +1,4 @@
-/** The list and the details of one filter's requests. They share a position and a selection. */
+/** Shows a filtered table of requests, and the details of the selected request. */
 import { useEffect, useRef } from 'react';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
@@ -36,7 +36,8 @@ export function RequestBrowser({
   const table = useRef<HTMLTableElement>(null);
   const layout = useVirtualRows(table, list.total, position);
   const { row: selected, request, select } = useSelection(list, initialRow);
-  // The button that changed the filter may have gone with the old list.
+  // The button that changed the filter may have been unmounted with the previous list. If the focus
+  // was lost, move it to the table.
   useEffect(() => {
     if (isFocusLost()) table.current?.focus({ preventScroll: true });
   }, []);

@@ -54,7 +54,7 @@ export const RequestCells = memo(function RequestCells(
   );
 });
 
-/** All that a row leaves out. */
+/** Describes a request in full, including the details that its table row leaves out. */
 export function RequestDetails(props: Props & ViewProps) {
   const words = useMessages();
   const { client, asked, answer, outcome, finding } = useRequestText(props, 'full');

@@ -18,7 +18,10 @@ interface RequestTableProps extends ViewProps {
   readonly onMove: (position: ScrollPosition) => void;
 }
 
-/** Rows come and go as it scrolls, so the table keeps the focus and names the selected row. */
+/**
+ * Renders the virtualized table of requests. Rows are unmounted as it scrolls, so the focus stays
+ * on the table, which identifies the selected row with `aria-activedescendant`.
+ */
 export function RequestTable({
   ref,
   text,
@@ -73,9 +76,9 @@ export function RequestTable({
       </thead>
       <tbody style={{ height: layout.height }}>
         {layout.rows.map((row) => {
-          const one = list.requests[row - list.offset];
+          const request = list.requests[row - list.offset];
           return (
-            one && (
+            request && (
               <tr
                 key={row}
                 id={`${id}${row}`}
@@ -86,8 +89,8 @@ export function RequestTable({
               >
                 <RequestCells
                   proofText={proofText}
-                  request={one}
-                  colour={colours[one.sideId ?? -1]}
+                  request={request}
+                  colour={colours[request.sideId ?? -1]}
                 />
               </tr>
             )

@@ -35,14 +35,15 @@ function RequestsWithText({ text }: ViewProps) {
   const ids = useApp((state) => (state.requestFilter ? NO_IDS : state.listedOperationIds));
   const showWholeRun = useApp((state) => state.showWholeRun);
   const isOneWindow = useApp(({ summary }) => summary.outcomes.window.kind === 'run');
-  // A pressed figure lists the requests of its own window. Otherwise the list has them all.
+  // If the user got here by clicking a metric, list the requests of that metric's time window.
+  // Otherwise list those of the whole run.
   const wholeRun = showWholeRun || !requestFilter;
   const filter: RequestFilter = { figure: 'requests', wholeRun, ...requestFilter };
   const isNarrowed =
     ids.length > 0 ||
     !(filter.wholeRun || isOneWindow) ||
     (filter.side ?? filter.place ?? filter.client) !== undefined ||
-    !COUNTS.some((one) => one === filter.figure);
+    !COUNTS.some((figure) => figure === filter.figure);
   return (
     <div className="requests">
       <PaymentCalls />
@@ -58,7 +59,9 @@ function RequestsWithText({ text }: ViewProps) {
   );
 }
 
-/** The whole run's counts, which are also the list's filters. */
+/**
+ * Shows the whole run's request counts by outcome. Each count is a button that filters the list.
+ */
 function Counts({
   text,
   selectedFigure,
@@ -89,7 +92,10 @@ function Counts({
   );
 }
 
-/** A number was pressed to learn about its requests, so one is selected: the user's own, or else the latest. */
+/**
+ * Returns the row to select at first, or -1 for none. If the user clicked a metric to see its
+ * requests, this is the user's own latest request, or else the latest of all.
+ */
 function initialRowOf(
   { filter, ids }: FilterProps,
   { latestManualIndex, total }: RequestList,

@@ -1,7 +1,10 @@
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../../../ui/kit/context.ts';
 
-/** The colour that each side of the window's partition has on the map, by its id. */
+/**
+ * Returns the map colour of each side of the partition in the current time window, keyed by the
+ * side's id.
+ */
 export const useSideColours = (): Readonly<Record<number, string>> =>
   useApp(
     useShallow(({ summary }) =>

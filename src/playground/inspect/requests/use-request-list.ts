@@ -4,13 +4,17 @@ import type { RequestList, RequestQuery } from '../../../engine/internal.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { useWanted } from '../../../ui/systems/system.ts';
 
-/** The page holds three blocks of requests: the one in view, and one on either side. */
+/**
+ * The number of requests in a block. Three blocks are loaded at a time: the block in view, and one
+ * on either side.
+ */
 const BLOCK = 60;
 const LIMIT = 3 * BLOCK;
 
 /**
- * Asks the worker for the requests around position `row`, or for the latest if that is null, and keeps the previous ones
- * until it answers. `ids` names the operations to list in place of the filter.
+ * Fetches from the worker the requests around index `row`, or the latest requests if `row` is null.
+ * Returns the previous list until the worker answers. If `ids` is not empty, those operations are
+ * listed instead of the filter's matches.
  */
 export function useRequestList(
   filter: RequestQuery,
@@ -24,7 +28,8 @@ export function useRequestList(
     ids.length > 0
       ? { ...filter, ids: ids.slice(firstId, firstId + LIMIT) }
       : { ...filter, from: wanted, limit: LIMIT };
-  // During playback the store repeats the query by itself. While paused, each new frame must make it a new query.
+  // During playback the store repeats the query by itself. While paused it does not, so include the
+  // current frame in the query's key to fetch again when the frame changes.
   const frame = useApp(
     useShallow(({ playing, summary, scenario }) =>
       playing ? [] : [summary.time, summary.traceHash, scenario.shown],
@@ -33,10 +38,11 @@ export function useRequestList(
   const query = JSON.stringify({ requestsOf, frame });
   useWanted([query]);
   const answer = useApp((state) => state.timelineResults?.requests?.[query]);
-  // What the store held at first may answer the same query about another run.
+  // Ignore an answer that the store already held when this hook was mounted, because it may belong
+  // to another run.
   const [latest, setLatest] = useState<{ answer: typeof answer; list?: RequestList }>({ answer });
   if (answer && answer !== latest.answer) {
-    // The worker knows only the ids that it was sent.
+    // The worker was sent only a slice of `ids`, so correct the total and the offset in its answer.
     const isPart = ids.length > LIMIT;
     setLatest({
       answer,

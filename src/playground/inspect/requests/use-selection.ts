@@ -4,7 +4,10 @@ import type { JudgedRequest, RequestList } from '../../../engine/internal.ts';
 const keyOf = ({ record, client, dueAt }: JudgedRequest): string =>
   `${record?.id} ${client} ${dueAt}`;
 
-/** The selected row. It stays with its request when others settle, or are lost, above it. */
+/**
+ * Tracks the selected row of a request list. The selection follows its request when rows above it
+ * are inserted or removed, as happens when other requests finish or are lost.
+ */
 export function useSelection(list: RequestList, initial: number) {
   const [state, setState] = useState<{ row: number; key?: string }>({ row: initial });
   const isInPlace = (request?: JudgedRequest) =>

@@ -2,12 +2,21 @@ import { useLayoutEffect, useRef } from 'react';
 import type { RefObject, UIEvent } from 'react';
 import { useMeasured } from '../../../ui/kit/use-measured.ts';
 
-/** Browsers limit an element's height, Firefox to some 17 million pixels. A longer list scrolls faster instead. */
-const MOST_PIXELS = 8_000_000;
-/** Rows drawn beyond either edge, because scrolling runs ahead of rendering. */
+/**
+ * The maximum height of the table's body. Browsers limit an element's height, Firefox to about 17
+ * million pixels. A longer list keeps this height, and scrolls more rows per pixel.
+ */
+const MAX_HEIGHT_PX = 8_000_000;
+/**
+ * The number of rows rendered beyond each edge of the viewport, because scrolling runs ahead of
+ * rendering.
+ */
 const OVERSCAN = 6;
 
-/** The stylesheet gives the height of a row as the table's line height. */
+/**
+ * Measures the heights of a row and of the table's visible body, in pixels. The stylesheet sets the
+ * table's line height to the height of a row.
+ */
 function measure(table: HTMLElement) {
   const row = Number.parseFloat(getComputedStyle(table).lineHeight);
   const view = table.clientHeight - (table.firstElementChild?.clientHeight ?? 0);
@@ -15,13 +24,22 @@ function measure(table: HTMLElement) {
 }
 
 export interface ScrollPosition {
-  /** The row at the top, with its fraction. Null keeps to the end as the list grows. */
+  /**
+   * The fractional index of the row at the top. Null keeps the table scrolled to the end as the
+   * list grows.
+   */
   readonly row: number | null;
-  /** Set if the element is already there, because the user scrolled it. */
+  /**
+   * Set if the user scrolled to this position, so that the element does not need to be scrolled
+   * again.
+   */
   readonly isScrolled?: true;
 }
 
-/** Lays out the few visible rows of a long table that scrolls below its header. */
+/**
+ * Virtualizes a long table whose body scrolls below its header: returns the few rows to render and
+ * their offsets, and keeps the element's scroll offset in step with `position`.
+ */
 export function useVirtualRows(
   table: RefObject<HTMLElement | null>,
   total: number,
@@ -29,17 +47,18 @@ export function useVirtualRows(
 ) {
   const size = useMeasured(table, measure, { row: 32, view: 256 });
   const visible = size.view / size.row;
-  const height = Math.min(MOST_PIXELS, total * size.row);
+  const height = Math.min(MAX_HEIGHT_PX, total * size.row);
   const lastTop = Math.max(0, total - visible);
   const step = lastTop > 0 ? (height - size.view) / lastTop : size.row;
   const top = Math.max(0, Math.min(position.row ?? lastTop, lastTop));
-  // Rows are added in batches, because each insertion has the browser match the page's `:has()` rules again.
+  // Add rows in batches, because each insertion makes the browser evaluate the page's `:has()`
+  // rules again.
   const batch = Math.floor(top / OVERSCAN) * OVERSCAN;
   const first = Math.max(0, batch - OVERSCAN);
   const end = Math.min(total, batch + Math.ceil(visible) + 2 * OVERSCAN);
   const lastStep = useRef(step);
   useLayoutEffect(() => {
-    // Rows change their height when a phone is turned.
+    // Scroll again if the row height has changed, as it does when a phone is rotated.
     const isRescaled = Math.abs(step - lastStep.current) * top >= 1;
     if (position.isScrolled && !isRescaled) return;
     lastStep.current = step;
@@ -51,7 +70,7 @@ export function useVirtualRows(
     height,
     perPage: Math.max(1, Math.floor(visible)),
     offsetOf: (row: number): number => Math.round(row * size.row + top * (step - size.row)),
-    /** The nearest position at which `row` is in view. */
+    /** Returns the nearest scroll position at which `row` is in view. */
     showing: (row: number): ScrollPosition => ({
       row: Math.min(row, Math.max(top, row + 1 - visible)),
     }),

@@ -17,8 +17,12 @@ import { amountAsked, balanceInReply } from '../../../ui/wording/phone-text.ts';
 import './proof/good-run.css';
 
 /** Number of operations listed as a sample of a linearizable run's order. */
-const LISTED = 8;
+const MAX_LISTED = 8;
 
+/**
+ * Explains a run without anomalies, by listing its latest operations in an order that shows the run
+ * to be linearizable.
+ */
 export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages }) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
@@ -34,7 +38,7 @@ export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages
   );
   const order = useMemo(() => linearizationOf(own), [own]);
   if (order.length === 0) return <p>{text.none}</p>;
-  const shown = order.slice(-LISTED);
+  const shown = order.slice(-MAX_LISTED);
   const had = shown.length === order.length ? order[0]?.seen?.data : null;
   const failed = own.filter(({ outcome }) => outcome === 'failed').length;
   const ordered = new Set(order);
@@ -92,7 +96,10 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
 }
 
-/** For a successful update, describes the balance that is left. Null for any other operation. */
+/**
+ * Describes the balance that is left after a successful update. Returns null for any other
+ * operation.
+ */
 function leftText({ outcome }: Messages, operation: OperationRecord): string | null {
   if (operation.op.f !== 'update' || operation.outcome !== 'ok') return null;
   const balanceLeft = balanceInReply(operation);

@@ -21,7 +21,10 @@ interface Props {
   readonly lost: LostWrite;
 }
 
-/** For a loss that has no picture. A payment that timed out has no reply to say which balance it started from. */
+/**
+ * Explains why a write was lost, for cases that have no diagram. An overwriting payment that timed
+ * out gets its own sentence, because there is no reply to show which balance it started from.
+ */
 function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: LostWrite): string {
   const winner = evidence.operations.get(lost.replacedBy);
   const hasTimedOut = winner?.outcome === 'unknown' && isPayment(winner);
@@ -36,7 +39,8 @@ function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: 
 function AllLosses({ strings }: Pick<Props, 'strings'>) {
   const { openPanel } = useActions();
   const lostWrites = useApp(({ summary }) => summary.lostWrites);
-  // The list would call writes lost that are only at risk. The buttons for the other anomalies tell the two apart.
+  // Omit the link if any write is only at risk, because the linked list would label such writes as
+  // lost. The buttons for the other anomalies distinguish the two.
   const isAnyAtRisk = useApp(({ summary }) => summary.wholeRun.atRisk !== undefined);
   if (lostWrites.length < 2 || isAnyAtRisk) return null;
   const ids = lostWrites.map(({ version }) => version);

@@ -7,6 +7,9 @@ import { CheckingModels, ModelReportView } from '../../../ui/consistency/model-r
 import { InvariantResults } from '../../../ui/consistency/invariants.tsx';
 import { Sessions } from './sessions.tsx';
 
+/**
+ * Shows which consistency models, invariants and session guarantees the run on screen satisfies.
+ */
 export function ModelsView() {
   return (
     <CheckerTextProvider>

@@ -1,3 +1,9 @@
+/**
+ * The main view of the Why tab. It explains one anomaly of the run, such as a lost write or a
+ * violation of linearizability, with a diagram and a short proof. For a run without anomalies, it
+ * shows a valid order of the operations instead.
+ */
+
 import { useMemo } from 'react';
 import type { FoundViolation, Intervention } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
@@ -177,7 +183,10 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/** Gives each operation in a violation's proof its role. The first two conflict, and the proof relies on the others. */
+/**
+ * Assigns a role to each operation in a violation's proof. The first two operations conflict with
+ * each other, and the rest are supporting evidence.
+ */
 function rolesOf(
   strings: ProofMessages,
   { operations, orderSentences }: RunProof,

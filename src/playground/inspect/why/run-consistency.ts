@@ -1,4 +1,10 @@
-/** Periodically checks the current run against every consistency model, in a worker. */
+/**
+ * Checks the current run against every consistency model, in a worker, and checks again whenever
+ * the history changes.
+ *
+ * At most one check is in progress. After each check comes a pause in proportion to its duration,
+ * so that a long history does not keep a core busy. A worker that dies is replaced once.
+ */
 import { convergenceStatusOf } from '../../../engine/internal.ts';
 import type {
   ReplicaConvergence,
@@ -15,9 +21,10 @@ import { CheckerSlot } from '../../../app/jobs/checker-slot.ts';
 import { mainServiceOf, currentMode } from '../../../app/run/main-service.ts';
 import { sendOperations } from '../../../app/jobs/run-file.ts';
 
-/** The pause between checks is `REST_TIMES` x the last check's duration, and at least `REST_MS`. */
-const REST_MS = 1000;
-const REST_TIMES = 4;
+/** The minimum pause between two checks. */
+const MIN_PAUSE_MS = 1000;
+/** The pause after a check, as a multiple of that check's duration. */
+const PAUSE_FACTOR = 4;
 
 export interface RunConsistencyReport {
   /** The history that was checked. Proofs refer to operations by index into it. */
@@ -71,7 +78,7 @@ export function watchConsistency(
       if (message.kind !== 'report' || !asked) return;
       onReport({ operations: asked.operations, at, report: message.report });
       const tookMs = performance.now() - askedMs;
-      rest = setTimeout(goOn, Math.max(REST_MS, REST_TIMES * tookMs));
+      rest = setTimeout(goOn, Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * tookMs));
     }, died);
   // A worker may die for unrelated reasons, so retry once with a new one and resend everything.
   let ask = startWorker(() => {

@@ -3,7 +3,10 @@ import { focusOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { InspectTab } from '../../../ui/kit/feature.ts';
 
-/** Only registers and CRDTs have a checker. For other data the evidence is the table's cases. */
+/**
+ * Returns true if the data on screen has a checker that can produce a proof, which only registers
+ * and CRDTs have. For other data, the Cases view lists the evidence instead.
+ */
 function hasProof({ scenario }: State): boolean {
   const { merges, isRegister } = focusOf(scenario);
   return merges || isRegister;

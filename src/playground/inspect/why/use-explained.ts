@@ -8,6 +8,11 @@ import { inspectStoreOf } from '../state.ts';
 import { explainedIn } from '../../../ui/proof/explained.ts';
 import { playedRunOf } from '../../../app/run/played.ts';
 
+/**
+ * Returns the anomaly that the Why tab should explain, with the history that its proof needs. This
+ * is the request that the user chose if it has already happened in the run on screen, and otherwise
+ * the caption's example.
+ */
 export function useExplained() {
   const { app } = useShell();
   const chosen = useStore(inspectStoreOf(app), (state) => state.explainedRequest);
@@ -21,7 +26,8 @@ export function useExplained() {
     (lostWrite?.at ?? record?.finishedAt ?? 0) <= summary.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
   const explained = explainedIn(state, request);
-  // Indexing a long history is slow, and the operations of a proof never change. So keep them while it is the same proof.
+  // Keep the earlier history for as long as the same anomaly is explained. Indexing a long history
+  // is slow, and the operations in a proof never change.
   const name = JSON.stringify(explained);
   const { operations, periods, lostWrites } = summary;
   const latest = { ...explained, name, scenario, run, operations, periods, lostWrites };

@@ -1,4 +1,7 @@
-/** Explains a balance that is wrong because a partition keeps the other side's payments from it. */
+/**
+ * Explains a balance that is wrong because, during a partition, it does not include the payments
+ * made on the other side.
+ */
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 import { linkTerms } from '../../../ui/kit/terms.tsx';

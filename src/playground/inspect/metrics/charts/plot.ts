@@ -8,11 +8,16 @@ const ROW_HEIGHT = 18;
 
 export type Plot = ReturnType<typeof plotOf>;
 
-/** In seconds, the unit of the x axis. */
+/**
+ * Returns the time at the middle of a chart column, in seconds, which is the unit of the x axis.
+ */
 export const middleOf = ({ columnDuration }: TimeBuckets, column: number): number =>
   ((column + 0.5) * columnDuration) / SECOND;
 
-/** The layout of a chart over a run's columns, below `rows` rows of faults and violations. */
+/**
+ * Lays out a chart with one column per time bucket of a run. Space is reserved above the plot for
+ * `rows` rows of fault and violation markers.
+ */
 export function plotOf(
   columns: TimeBuckets,
   options: Omit<LinearLayoutOptions, 'xMax' | 'topPadding'>,

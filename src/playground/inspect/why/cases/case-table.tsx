@@ -9,7 +9,7 @@ import { useActions, useApp, useMessages } from '../../../../ui/kit/context.ts';
 import { LinkButton } from '../../../../ui/kit/buttons.tsx';
 
 /** The number of rows that the table shows until the user expands it. */
-const FEW = 4;
+const COLLAPSED_ROWS = 4;
 
 interface CaseFormatting {
   readonly text: ControlMessages['cases'];
@@ -61,7 +61,7 @@ export function CaseTable(props: {
 function Group({ text, format, group }: CaseFormatting & { readonly group: CaseGroup }) {
   const [isOpen, setOpen] = useState(false);
   const { kind, listedCases } = group;
-  const shown = isOpen ? listedCases : listedCases.slice(0, FEW);
+  const shown = isOpen ? listedCases : listedCases.slice(0, COLLAPSED_ROWS);
   const rest = group.count - shown.length;
   return (
     <tbody>
@@ -72,22 +72,22 @@ function Group({ text, format, group }: CaseFormatting & { readonly group: CaseG
           </th>
         </tr>
       )}
-      {shown.map((one) => (
-        <tr key={`${one.key} ${one.operations[0]?.operationId}`}>
+      {shown.map((item) => (
+        <tr key={`${item.key} ${item.operations[0]?.operationId}`}>
           <td>
-            <CaseLines text={text} format={format} item={one} />
+            <CaseLines text={text} format={format} item={item} />
           </td>
-          <td>{format ? format(one.amount) : 1}</td>
+          <td>{format ? format(item.amount) : 1}</td>
         </tr>
       ))}
-      {listedCases.length > FEW && (
+      {listedCases.length > COLLAPSED_ROWS && (
         <tr>
           <td>
             {isOpen && rest > 0 && <span>{text.unlisted({ moreCount: rest })} </span>}
             <LinkButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               {isOpen
                 ? text.fewer
-                : text.more({ moreCount: listedCases.length - FEW, hiddenCount: rest })}
+                : text.more({ moreCount: listedCases.length - COLLAPSED_ROWS, hiddenCount: rest })}
             </LinkButton>
           </td>
           <td>{rest > 0 && (format ? format(group.amount - total(shown)) : count(rest))}</td>

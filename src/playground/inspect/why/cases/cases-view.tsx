@@ -17,7 +17,10 @@ import { NumberField } from '../../../../ui/kit/number-field.tsx';
 import { SILENT } from '../../../../ui/kit/announced.ts';
 import './cases.css';
 
-/** True for the metric that totals all reconciliation discrepancies. The view shows it by default. */
+/**
+ * Returns true for the metric that totals all reconciliation discrepancies. The view shows that
+ * metric by default.
+ */
 const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading !== undefined &&
   'measure' in reading &&
@@ -35,7 +38,7 @@ export function CasesView() {
     rows.find(({ reading }) => isReconciliation(readings[reading])) ??
     rows[0];
   const names = row ? [row.reading, ...(row.related ?? [])] : [];
-  const name = names.find((one) => one === chosen) ?? row?.reading ?? '';
+  const name = names.find((candidate) => candidate === chosen) ?? row?.reading ?? '';
   const values = useReadings([...rows.map(({ reading }) => reading), ...names], readings);
   const reading = readings[name];
   const groups = useCases(reading);
@@ -47,13 +50,13 @@ export function CasesView() {
     shell.screen.setState(({ prices }) => ({
       prices: { ...prices, [system]: { ...prices?.[system], [name]: price } },
     }));
-  const valueOf = (one: string): string =>
-    cellOf(shell.words, readings, one, values ?? {})
+  const valueOf = (metric: string): string =>
+    cellOf(shell.words, readings, metric, values ?? {})
       .filter(Boolean)
       .join(', ');
-  const chip = (one: string) => (
-    <button key={one} type="button" aria-pressed={one === name} onClick={() => show(one)}>
-      {labelOf(one)} <b>{valueOf(one)}</b>
+  const chip = (metric: string) => (
+    <button key={metric} type="button" aria-pressed={metric === name} onClick={() => show(metric)}>
+      {labelOf(metric)} <b>{valueOf(metric)}</b>
     </button>
   );
   return linkTerms(
@@ -62,7 +65,7 @@ export function CasesView() {
       {reading ? (
         <div className="cases">
           <fieldset className="cases-readings" aria-label={text.reading}>
-            {rows.map((one) => chip(one.reading))}
+            {rows.map((metricRow) => chip(metricRow.reading))}
           </fieldset>
           {groups && groups.length > 0 && (
             <CaseTable

@@ -1,3 +1,9 @@
+/**
+ * Describes in words a message that is selected in the space-time diagram: its endpoints, its
+ * contents, and whether it was delivered. `PayloadDescriber` has a sentence for every kind of
+ * message of every protocol.
+ */
+
 import type {
   DynamoMessage,
   OperationRecord,
@@ -91,7 +97,8 @@ class PayloadDescriber {
   request({ id, op }: Request): string {
     const { payloads: text } = this.textContext.text;
     const { serves } = this.message;
-    // A client's later questions about a payment have ids of their own.
+    // A client's follow-up request about a payment (a status check or a cancellation) has an id of
+    // its own, which differs from the payment's id.
     const followUp = op.f === 'read' ? text.statusCheck : text.callOff;
     return (id === serves ? text.request : followUp)(this.operationParams(serves));
   }
@@ -108,7 +115,8 @@ class PayloadDescriber {
       const ticket = status && wordsOf(words, record).flowReply?.(record, status);
       return ticket ? answer(ticket) : unknown;
     }
-    // The client may have timed out before the reply came, so the outcome and reason in its record do not apply.
+    // Describe the reply itself. The client may have timed out before the reply arrived, in which
+    // case the outcome and reason in its record are not those of the reply.
     const { why: _, ...asked } = record;
     const answered: OperationRecord = { ...asked, ...reply, reply };
     const sentence = answer(ticketText(words, answered, places.hostOfSlot(from) ?? ''));

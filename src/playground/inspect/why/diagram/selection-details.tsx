@@ -33,7 +33,10 @@ function leadText(context: DiagramTextContext, details: PartDetails): string {
   return `${operationName(context, record)}: ${ticketClause(ticket)}.`;
 }
 
-/** Why the last request that failed did so, which its arrows may not tell. */
+/**
+ * Returns a sentence that says why the diagram's last failed request failed, because the arrows
+ * alone may not show the reason.
+ */
 function useReason({ words, scenario }: DiagramTextContext, { requests }: Diagram) {
   const proofText = useLazy(loadProof);
   const record = requests.findLast((request) => request.record.why !== undefined)?.record;
@@ -87,16 +90,16 @@ function Chain({ details, textContext, onSelect }: Props & { readonly details: M
   const { text } = textContext;
   const { message, causes, omittedCauseCount, effects } = details;
   const operations = byId(details.operations);
-  const link = (one: TracedMessage) => (
-    <li key={one.id}>
+  const link = (linked: TracedMessage) => (
+    <li key={linked.id}>
       <button
         type="button"
         className="st-link"
-        onClick={() => onSelect({ kind: 'message', id: one.id })}
+        onClick={() => onSelect({ kind: 'message', id: linked.id })}
       >
-        <b>{endsText(textContext, one)}</b>{' '}
-        <span className="st-time">{fineMoment(one.sentAt)}</span>
-        <small>{shortText(textContext, operations, one)}</small>
+        <b>{endsText(textContext, linked)}</b>{' '}
+        <span className="st-time">{fineMoment(linked.sentAt)}</span>
+        <small>{shortText(textContext, operations, linked)}</small>
       </button>
     </li>
   );

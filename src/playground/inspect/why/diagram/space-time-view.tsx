@@ -41,18 +41,21 @@ export function SpaceTimeView() {
   return <SpaceTime key={ids.join()} ids={ids} />;
 }
 
-const MOST_ZOOM = 16;
+const MAX_ZOOM = 16;
 const OPTIONS = ['times', 'logs', 'all', 'table'] as const;
 
-/** Escape clears the selection before it closes Inspect. */
+/**
+ * Returns a key handler that makes Escape clear the selection. If `clear` is null, the event is
+ * left alone, and Escape closes Inspect.
+ */
 const onEscape = (clear: (() => void) | null) => (event: KeyboardEvent) => {
   if (event.key !== 'Escape' || !clear) return;
   event.preventDefault();
   clear();
 };
 
-const toggled = (all: readonly string[], one: string) =>
-  all.includes(one) ? all.filter((other) => other !== one) : [...all, one];
+const toggled = (all: readonly string[], item: string) =>
+  all.includes(item) ? all.filter((other) => other !== item) : [...all, item];
 
 function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
   const textContext = useTextContext();
@@ -66,8 +69,8 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
   const about = subject === 'chosen' ? ids : subject === 'election' && subject;
   const shows = options.filter((option) => option !== 'table');
   const snapshot = useDiagram({ shows, ...(about && { about }), ...(selected && { selected }) });
-  const isTrue = options.includes('times');
-  const context = useDiagramWords(isTrue);
+  const isTrueToTime = options.includes('times');
+  const context = useDiagramWords(isTrueToTime);
   const runs = useMemo(() => snapshot?.diagrams.map((diagram) => ({ diagram })) ?? [], [snapshot]);
   const diagram = snapshot?.diagrams[0];
   if (!textContext || !context || !diagram) return <div className="space-time" aria-busy />;
@@ -102,7 +105,7 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
             runs={runs}
             zoom={zoom}
             {...selection}
-            span={isTrue ? Math.max(1, diagram.until - diagram.from) : undefined}
+            span={isTrueToTime ? Math.max(1, diagram.until - diagram.from) : undefined}
           />
         </div>
       )}
@@ -112,7 +115,7 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
             <span className="sr-only">{text.subject}</span>
             <Select
               value={subject}
-              options={subjects.map((one) => [one, text.subjects[one as 'latest']] as const)}
+              options={subjects.map((option) => [option, text.subjects[option as 'latest']] as const)}
               onChange={(next) => {
                 setSubject(next);
                 select(null);
@@ -216,7 +219,7 @@ function Zoom(props: {
       </ToggleButton>
       <ToggleButton
         aria-label={text.nearer}
-        disabled={zoom === MOST_ZOOM}
+        disabled={zoom === MAX_ZOOM}
         onClick={() => onZoom(zoom * 2)}
       >
         +

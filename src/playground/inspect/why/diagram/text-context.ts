@@ -9,7 +9,10 @@ export interface DiagramTextContext extends Feed {
   readonly text: SpaceTimeMessages;
 }
 
-/** The display name of a message's endpoint. `end` is a replica's index, or -(c + 1) for client c. */
+/**
+ * Returns the display name of a message's sender or receiver. `end` is a replica's index, or -(c +
+ * 1) for client c.
+ */
 export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
   if (end >= 0) return places.hostName(places.hostOfSlot(end));
   return personName(words, scenario.clients[-1 - end]?.id ?? '');
@@ -20,7 +23,10 @@ export type OperationsById = ReadonlyMap<number, OperationRecord>;
 export const byId = (operations: readonly OperationRecord[]): OperationsById =>
   new Map(operations.map((record) => [record.id, record]));
 
-/** The display name of an operation, or of the version that it wrote. Unknown ids get a generic name. */
+/**
+ * Returns the display name of an operation, which also names the version that it wrote. An unknown
+ * id gets a generic name.
+ */
 export function operationNameById(
   context: DiagramTextContext,
   operations: OperationsById,

@@ -1,4 +1,7 @@
-/** Shown for CRDT data instead of a linearizability verdict: convergence, lost writes and recent operations. */
+/**
+ * The explanation of a run on CRDT data, to which linearizability does not apply. It reports
+ * convergence, lost writes and the latest operations.
+ */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../../../engine/internal.ts';
 import { loadProof } from '../../../../ui/proof/text/load.ts';
@@ -17,7 +20,7 @@ import { contentEditOf } from '../../../../ui/wording/content-edit.ts';
 import { amountAsked, balanceInReply } from '../../../../ui/wording/phone-text.ts';
 import './good-run.css';
 
-const LISTED = 8;
+const MAX_LISTED = 8;
 
 export function MergedRun() {
   const strings = usePanelChunk(loadProof);
@@ -49,6 +52,10 @@ function MergedVerdict({ text }: { readonly text: ProofMessages }) {
   );
 }
 
+/**
+ * Says whether more items were sold than were in stock. Renders nothing if the scenario has no
+ * stock.
+ */
 export function Stock({ text }: { readonly text: ProofMessages }) {
   const words = useMessages();
   const summary = useApp((state) => state.summary);
@@ -117,7 +124,7 @@ function Latest({ text: strings }: { readonly text: ProofMessages }) {
         evidenceContext(words, scenario, []),
         strings,
         operationsWithReplies(operations),
-      ).slice(-LISTED),
+      ).slice(-MAX_LISTED),
     [words, scenario, strings, operations],
   );
   if (lines.length === 0) return null;

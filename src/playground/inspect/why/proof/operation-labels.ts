@@ -7,7 +7,7 @@ import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
 
 export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
 
-const kindOf = (one: OperationRecord) => (one.op.f === 'read' ? 'check' : writeVerb(one));
+const kindOf = (operation: OperationRecord) => (operation.op.f === 'read' ? 'check' : writeVerb(operation));
 
 export function operationLabeler(
   evidence: EvidenceContext,

@@ -12,6 +12,11 @@ import { causeLinks } from '../../../../ui/proof/cause-text.ts';
 import { noteOf, proofRoles, buildProofDiagram } from '../../../../ui/proof/picture.ts';
 import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
 
+/**
+ * Builds the diagram of a violation's proof: a bar for each operation, arrows for the ordering
+ * cycle, and a band for the partition that caused the violation. Events are positioned by their
+ * order, not by their exact times.
+ */
 export function runPicture(drawn: {
   readonly text: ProofMessages;
   readonly evidence: EvidenceContext;
@@ -97,7 +102,10 @@ function positionsOf(
   return (time, index = -1) => (time === Infinity ? Infinity : order.indexOf(key(time, index)));
 }
 
-/** The interval during which the links that caused a violation were cut. Null if no cut caused it. */
+/**
+ * Returns the interval during which the links that caused a violation were cut. Returns null if the
+ * violation was not caused by a cut.
+ */
 function cutAround(
   evidence: EvidenceContext,
   violation: FoundViolation,

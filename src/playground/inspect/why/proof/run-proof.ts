@@ -1,3 +1,13 @@
+/**
+ * Turns a linearizability violation that the checker found into a proof that a learner can follow.
+ *
+ * The proof is a cycle of ordering constraints: one operation must come after another, and yet also
+ * before it. This module reduces the cycle to the operations that it needs, names the anomaly as
+ * specifically as possible (a stale read, a double spend, a read that goes backwards), and builds
+ * the sentences and the diagram. The sentences must refer only to operations that the diagram
+ * shows.
+ */
+
 import { explainAmong, explainViolation, reindexCycle } from '../../../../engine/internal.ts';
 import type {
   JudgedEdge,
@@ -40,13 +50,14 @@ export function runProof(
   interventions: readonly Intervention[],
 ): RunProof {
   const { violation: simplified, operations, cycle } = simplify(evidence, violation);
-  // The sentences may use only what the picture shows.
+  // Build the sentences from the diagram's operations alone, so that they mention nothing that is
+  // not shown.
   const inOrder = operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
   const pictured = evidenceContext(evidence.words, evidence.scenario, inOrder);
   return {
     headline: headlineOf(text, pictured, simplified),
     operations,
-    orderSentences: cycle && mustText(text, evidence, operations, cycle),
+    orderSentences: cycle && orderSentencesOf(text, evidence, operations, cycle),
     cause: causeText(text, pictured, violation, interventions),
     validResultsText: validReplyText(text, evidence, simplified),
     diagram: runPicture({
@@ -87,10 +98,10 @@ interface SimplifiedViolation {
 }
 
 function simplify(evidence: EvidenceContext, violation: FoundViolation): SimplifiedViolation {
-  const { operations: ids, contradiction } = explained(evidence, violation);
+  const { operations: ids, contradiction } = shortestExplanation(evidence, violation);
   const all = ids.flatMap((id) => evidence.operations.get(id) ?? []);
   if (!contradiction) return { violation, operations: all, cycle: null };
-  const places = neededPlaces(all, contradiction);
+  const places = neededIndices(all, contradiction);
   const operations = places.map((place) => all[place]!);
   const cycle = reindexCycle(places, contradiction);
   const named = [violation.blame, ...violation.versions.slice(violation.kind === 'fork' ? 0 : 1)];
@@ -103,10 +114,12 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
 }
 
 /**
- * The operations on the cycle. A value either includes an update or does not, whoever wrote it. But a blind write
- * leaves no trace in later values, so there it takes the old value's writer to show which came first.
+ * Returns the indices of the operations that the proof needs, which are those on the cycle. If a
+ * step leads to a blind write, the writer of the replaced value is needed too. A later value
+ * reveals whether it includes an update, but a blind write leaves no such trace, so that writer is
+ * needed to show which write came first.
  */
-function neededPlaces(
+function neededIndices(
   operations: readonly OperationRecord[],
   { after, before }: OrderCycle,
 ): number[] {
@@ -125,7 +138,7 @@ function neededPlaces(
  * Builds the proof of a violation. Prefers a short proof from just the stale read, the write that it missed and the
  * write that it saw.
  */
-function explained({ operations }: EvidenceContext, violation: FoundViolation): Explained {
+function shortestExplanation({ operations }: EvidenceContext, violation: FoundViolation): Explained {
   const { reader, missed } = violation.cause;
   const misled = operations.get(reader ?? -1);
   const direct = [misled, operations.get(missed ?? -1), operations.get(misled?.seen?.id ?? -1)];
@@ -158,7 +171,7 @@ function reclassify(
   return { ...plain, kind: 'backwards', versions, edges: [shown] };
 }
 
-function mustText(
+function orderSentencesOf(
   text: ProofMessages,
   evidence: EvidenceContext,
   operations: readonly OperationRecord[],

@@ -19,8 +19,8 @@ export function validReplyText(
 }
 
 /**
- * Finds the update that a stale read should have seen: the newest one completed before the read began. Null if that is
- * uncertain.
+ * Finds the update that a stale read should have seen, which is the newest one that completed
+ * before the read began. Returns null if that update cannot be determined.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],
@@ -33,7 +33,8 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // A blind write does not say which version it replaced, so the newest version cannot be determined.
+  // Give up if there was a blind write. It does not record which version it replaced, so the newest
+  // version cannot be determined.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {
