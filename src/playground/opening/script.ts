@@ -1,7 +1,7 @@
 /**
  * The script of the opening, which is the guided first minute. The user cuts the network, and sees
  * a payment refused on the minority side. The same payments are then replayed in the available (AP)
- * mode, where both succeed and overdraw the wallet until the network is repaired.
+ * mode, where both sides accept them. After the repair, last-write-wins overwrites one of the two.
  */
 
 import type { Script, Step } from '../../app/player/script.ts';

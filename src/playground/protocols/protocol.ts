@@ -17,7 +17,7 @@ export interface SimulatedFeatures {
   readonly reference: string;
   readonly simulated: readonly string[];
   readonly leftOut: readonly string[];
-  /** What real databases did in the recordings, beside what this configuration does. */
+  /** Sentences that compare this configuration with the behaviour recorded from real databases. */
   readonly recorded?: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * What _Model and limits_ quotes of the recordings of real databases, in seconds. A test measures these figures again
- * from the files in public/recordings.
+ * Durations, in seconds, that were measured in recordings of real databases and that the _Model and
+ * limits_ panel quotes. A test recomputes them from the files in public/recordings.
  */
 export const RECORDED_FIGURES = {
   etcdFailover: [1, 2],

@@ -114,7 +114,7 @@ function InterventionList({ interventions }: { readonly interventions: readonly 
   );
 }
 
-/** A one-line description of an injected fault. */
+/** Shows a one-line description of an injected fault. */
 function Fault({ intervention }: { readonly intervention: Intervention }) {
   const words = useMessages();
   const { about } = usePanelWords();

@@ -24,7 +24,8 @@ export function KeysPanel() {
     const does = list[descriptionKey];
     const text = typeof does === 'string' ? does : cuts && does({ cutShortcuts: cuts });
     const row = text === '' ? [] : [[own[keyLabel] ?? keyLabel, text] as const];
-    // The features' shortcuts go before the A row, except the one for this sheet, which goes before Escape.
+    // Insert the features' shortcuts before the row for the A key. The `?` shortcut, which opens
+    // this panel, goes before the row for Escape instead.
     const added = featureShortcuts()
       .filter(({ key }) => descriptionKey === (key === '?' ? 'escape' : 'a'))
       .map(({ key, description }) => [key.toUpperCase(), description[language]] as const);

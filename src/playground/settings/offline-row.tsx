@@ -6,7 +6,10 @@ import { usePanelWords } from '../../ui/panel-words.tsx';
 
 const megabytes = (bytes: number): string => `${Math.max(0.1, bytes / 1e6).toFixed(1)}\u00a0MB`;
 
-/** Says what works offline, and offers the rest. It stays one button, which so keeps the focus. */
+/**
+ * Shows how much of the app is available offline, and lets the user download the rest. The row is
+ * the same button in every state, so that it keeps the focus.
+ */
 export function OfflineRow() {
   const { language } = useShell();
   const { offline: text } = usePanelWords();

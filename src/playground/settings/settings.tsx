@@ -30,7 +30,10 @@ export function SettingsPanel() {
   return (
     <Panel title={words.bar.settings}>
       <div className="settings">
-        {/* An embed and presenter view have no header, so its menu and languages are here. */}
+        {/*
+         * An embed and the presenter view have no header, so show the header's menu and language
+         * selector here.
+         */}
         {!hasHeader && (
           <>
             <DestinationMenu />
@@ -39,14 +42,14 @@ export function SettingsPanel() {
         )}
         <fieldset>
           <legend>{text.choices.theme}</legend>
-          {THEMES.map((each) => (
+          {THEMES.map((option) => (
             <Radio
-              key={each}
+              key={option}
               name="theme"
-              checked={each === theme}
-              onChange={() => actions.setTheme(each)}
+              checked={option === theme}
+              onChange={() => actions.setTheme(option)}
             >
-              {text.choices.themes[each]}
+              {text.choices.themes[option]}
             </Radio>
           ))}
         </fieldset>

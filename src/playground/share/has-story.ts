@@ -5,7 +5,12 @@ import { hasPlainWallets } from '../../ui/wording/plain-wallets.ts';
 
 export const loadStoryOffer = () => import('./story/offer.tsx');
 
-/** Systems and lessons tell their own stories, and the captions know nothing of other data or of a user's protocol. */
+/**
+ * Returns true if the run can be retold as a "story", which is a short captioned replay of its main
+ * events. Modelled systems and lessons are excluded because they have their own narration. Data
+ * other than wallets and user-written protocols are excluded because the captions cannot describe
+ * them.
+ */
 export function hasStory(state: State): boolean {
   const { run, scenario, mode, playhead, guided, comparedRuns, codeEditor } = state;
   const isSystem = typeof run.scenario === 'string' ? !isPlayground(run) : !!scenario.system;

@@ -16,7 +16,8 @@ import type { PanelId } from '../../app/state/panels.ts';
 
 function addressContent(app: App): PageContent {
   const name = addressOf(app.store.getState().page ?? '');
-  // A value, as in `glossary=quorum`, is part of the page's address.
+  // Keep the query parameter's value, as in `glossary=quorum`, because it is part of the page's
+  // address.
   const value = new URLSearchParams(location.search).get(name);
   const query = value ? `?${name}=${encodeURIComponent(value)}` : `?${name}`;
   return { kind: 'plain', link: { query, fragment: '' } };

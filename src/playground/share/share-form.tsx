@@ -23,7 +23,8 @@ export function ShareForm({ text, options, onChoose }: Form) {
   const branches = useApp(
     (state) => otherBranches(state.run, state.playedUntil, state.branches).length,
   );
-  // An answer's address opens it at its first step.
+  // Offer no choice of start for the guided answer to a question, because its link always opens at
+  // the first step.
   const isAnswer = useApp(inAnswer);
   const change = (changed: Partial<ShareOptions>) => onChoose({ ...options, ...changed });
   const starts = {

@@ -58,7 +58,8 @@ function Share({ text }: { readonly text: ShareMessages }) {
     includesBranches: comparing,
   });
   const [chosen, choose] = useState(usual);
-  // A question's address is short, and brings its answer along, but it cannot hold the options.
+  // If the run answers a question, share the question's short address, which opens the answer too.
+  // That address cannot hold any options, so use it only while the options are unchanged.
   const question = chosen === usual ? addressedQuestion() : null;
   const { fragment, omittedBranchCount } = actions.link(chosen);
   const isComparing = useApp(({ comparedRuns }) => comparedRuns.length > 0);
@@ -92,7 +93,8 @@ function Share({ text }: { readonly text: ShareMessages }) {
             title={title}
             lesson={lesson}
             isComparing={isComparing}
-            // A figure belongs to its page, whose language is the author's.
+            // An embedded figure is part of the author's own page, so its link fixes the language
+            // to the author's.
             figureFragment={
               actions.link({ ...chosen, language: true, includesBranches: false }).fragment
             }

@@ -8,7 +8,10 @@ import { branchDisplayNames } from '../../ui/wording/time-phrases.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import type { TimelineScale } from '../../ui/time-line/axis/scale.ts';
 
-/** Only this many branches are drawn, to keep the tree readable. The list has all. */
+/**
+ * The maximum number of branches that the tree draws, so that it stays readable. The list below the
+ * tree shows all branches.
+ */
 const DRAWN_MAX = 7;
 /** Row height in SVG units. A branch's line runs through the middle of its row. */
 const ROW = 100;

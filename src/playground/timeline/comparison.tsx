@@ -11,9 +11,10 @@ import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
-/** Operations listed per category: `MOST` at first, plus `MORE` for each click on "more". */
-const MOST = 6;
-const MORE = 50;
+/** The number of operations that each category lists at first. */
+const INITIAL_ROWS = 6;
+/** The number of operations that each click on "more" adds. */
+const ROWS_PER_CLICK = 50;
 
 export function BranchComparison({ branchNodes }: { readonly branchNodes: readonly BranchNode[] }) {
   const context = useTimelineText();
@@ -92,7 +93,10 @@ function ComparisonResult({
   );
 }
 
-/** Which of the two compared runs still has diverged replicas, and so may yet lose more writes. */
+/**
+ * Returns which of the two compared runs still has diverged replicas, and so may lose more writes.
+ * `here` is the run on screen, and `there` is the other run.
+ */
 function divergedIn({ inCurrentRun, inOtherRun }: Comparison): 'here' | 'there' | 'both' | null {
   if (inCurrentRun.isDiverged) return inOtherRun.isDiverged ? 'both' : 'here';
   return inOtherRun.isDiverged ? 'there' : null;
@@ -102,7 +106,7 @@ function Operations({ differences }: { readonly differences: readonly OperationD
   const { text, eventLogContext } = useTimelineText();
   const { comparison } = text;
   const { outcome } = comparison;
-  const [most, setMost] = useState(MOST);
+  const [most, setMost] = useState(INITIAL_ROWS);
   return (
     <ul className="plain-list">
       {differences.slice(0, most).map(({ inCurrentRun, inOtherRun, outcomes }) => {
@@ -129,7 +133,7 @@ function Operations({ differences }: { readonly differences: readonly OperationD
       })}
       {differences.length > most && (
         <li>
-          <LinkButton onClick={() => setMost(most + MORE)}>
+          <LinkButton onClick={() => setMost(most + ROWS_PER_CLICK)}>
             {comparison.more({ moreCount: differences.length - most })}
           </LinkButton>
         </li>

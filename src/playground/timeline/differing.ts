@@ -1,7 +1,8 @@
 import type { OperationDifference, ComparedOutcome } from '../../app/state/state.ts';
 
 /**
- * A payment's outcome in the other run, relative to this run:
+ * The categories of a payment whose outcome differs between the run on screen ("here") and another
+ * branch ("there"):
  * - survives: lost here, ok there
  * - succeeds: declined or failed here, ok there
  * - fails: ok here, declined or failed there
@@ -9,8 +10,8 @@ import type { OperationDifference, ComparedOutcome } from '../../app/state/state
  * - other: everything else
  */
 export const SORTS = ['survives', 'succeeds', 'fails', 'vanishes', 'other'] as const;
-type Sort = (typeof SORTS)[number];
-export type Sorted = Readonly<Record<Sort, readonly OperationDifference[]>>;
+type Category = (typeof SORTS)[number];
+export type Sorted = Readonly<Record<Category, readonly OperationDifference[]>>;
 
 const recordOf = ({ inCurrentRun, inOtherRun }: OperationDifference) =>
   (inCurrentRun ?? inOtherRun)!;
@@ -52,9 +53,9 @@ export function paired(operations: readonly OperationDifference[]): readonly Ope
 /** Outcomes that definitely had no effect. An unanswered operation may have taken effect. */
 const NOT_DONE: ReadonlySet<ComparedOutcome> = new Set(['declined', 'failed']);
 
-function sortOf(one: OperationDifference): Sort {
-  const [here, there] = one.outcomes;
-  if (recordOf(one).op.f === 'read') return 'other';
+function categoryOf(difference: OperationDifference): Category {
+  const [here, there] = difference.outcomes;
+  if (recordOf(difference).op.f === 'read') return 'other';
   if (there === 'ok' && here === 'lost') return 'survives';
   if (there === 'ok' && NOT_DONE.has(here)) return 'succeeds';
   if (here === 'ok' && NOT_DONE.has(there)) return 'fails';
@@ -64,9 +65,9 @@ function sortOf(one: OperationDifference): Sort {
 
 export function sorted(operations: readonly OperationDifference[]): Sorted {
   const sorts = Object.fromEntries(SORTS.map((sort) => [sort, []])) as unknown as Record<
-    Sort,
+    Category,
     OperationDifference[]
   >;
-  for (const one of paired(operations)) sorts[sortOf(one)].push(one);
+  for (const difference of paired(operations)) sorts[categoryOf(difference)].push(difference);
   return sorts;
 }

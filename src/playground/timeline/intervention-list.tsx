@@ -11,15 +11,16 @@ import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useTimelineText } from '../../ui/wording/time-kit.ts';
 import { interventionPhrase } from '../../ui/wording/time-phrases.ts';
 
-const BY: Micros = 200_000;
+/** How far one press moves an intervention. */
+const SHIFT_STEP: Micros = 200_000;
 /** Maximum number of interventions listed, keeping the newest. */
-const MOST = 8;
+const MAX_LISTED = 8;
 
 /**
  * Returns the interventions that the user abandoned by rewinding: those in another timeline branch but not in `run`.
  * Only the newest such branch is used.
  */
-function missing(run: Run, branches: State['branches']): readonly Intervention[] {
+function abandonedInterventions(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {
     const { onlyInOther } = runDifference(run, left);
     if (onlyInOther.length > 0 && divergenceTime(run, left) > 0) return onlyInOther;
@@ -31,14 +32,14 @@ export function TimelineInterventions() {
   const { text } = useTimelineText();
   const [run, branches] = useApp(useShallow((state) => [state.run, state.branches]));
   const interventions = run.interventions;
-  const elsewhere = useMemo(() => missing(run, branches), [run, branches]);
+  const elsewhere = useMemo(() => abandonedInterventions(run, branches), [run, branches]);
   if (interventions.length + elsewhere.length === 0) return null;
   return (
     <section aria-labelledby="time-hands">
       <h3 id="time-hands">{text.interventions}</h3>
       <p className="second">{text.interventionsHint}</p>
       <ul className="plain-list time-hands">
-        {interventions.slice(-MOST).map((intervention, index, shown) => (
+        {interventions.slice(-MAX_LISTED).map((intervention, index, shown) => (
           <InterventionRow
             key={`${intervention.at} ${JSON.stringify(intervention)}`}
             intervention={intervention}
@@ -50,7 +51,7 @@ export function TimelineInterventions() {
         <>
           <h4>{text.notHere}</h4>
           <ul className="plain-list time-hands">
-            {elsewhere.slice(0, MOST).map((intervention) => (
+            {elsewhere.slice(0, MAX_LISTED).map((intervention) => (
               <MissingInterventionRow
                 key={`${intervention.at} ${JSON.stringify(intervention)}`}
                 intervention={intervention}
@@ -87,11 +88,11 @@ function InterventionRow(props: { readonly intervention: Intervention; readonly 
       </span>
       <button
         type="button"
-        aria-label={text.earlier({ intervention: what, timeShift: BY })}
-        disabled={intervention.at <= BY}
-        onClick={shift(-BY)}
+        aria-label={text.earlier({ intervention: what, timeShift: SHIFT_STEP })}
+        disabled={intervention.at <= SHIFT_STEP}
+        onClick={shift(-SHIFT_STEP)}
       >
-        −{duration(BY)}
+        −{duration(SHIFT_STEP)}
       </button>
       <button
         type="button"
@@ -103,11 +104,11 @@ function InterventionRow(props: { readonly intervention: Intervention; readonly 
       </button>
       <button
         type="button"
-        aria-label={text.later({ intervention: what, timeShift: BY })}
-        disabled={intervention.at + BY > playedUntil}
-        onClick={shift(BY)}
+        aria-label={text.later({ intervention: what, timeShift: SHIFT_STEP })}
+        disabled={intervention.at + SHIFT_STEP > playedUntil}
+        onClick={shift(SHIFT_STEP)}
       >
-        +{duration(BY)}
+        +{duration(SHIFT_STEP)}
       </button>
     </li>
   );

@@ -9,7 +9,7 @@ import { useTimelineText } from '../../ui/wording/time-kit.ts';
 import '../../ui/policy/policy-chart.css';
 
 /** Number of latest policy changes listed. Seeking back reveals earlier ones. */
-const LISTED = 6;
+const MAX_LISTED = 6;
 
 export function PolicyChanges() {
   const text = useLazy(loadPolicyMessages);
@@ -19,7 +19,7 @@ export function PolicyChanges() {
   if (!text || !changes) return null;
   const latest = changes
     .filter(({ seen }) => seen !== null)
-    .slice(-LISTED)
+    .slice(-MAX_LISTED)
     .toReversed();
   return (
     <section aria-labelledby="time-policy">

@@ -10,6 +10,10 @@ import { useMarks } from './use-marks.ts';
 
 const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event'];
 
+/**
+ * Shows a row for each kind of event, with marks along the time axis and buttons that jump to the
+ * previous and the next event of that kind.
+ */
 export function StepRows({ scale }: { readonly scale: TimelineScale }) {
   const { text } = useTimelineText();
   const { requestTimeline } = useActions();

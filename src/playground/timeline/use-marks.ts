@@ -5,7 +5,10 @@ import type { TimelineScale } from '../../ui/time-line/axis/scale.ts';
 
 type Counts = TimelineCounts['counts'];
 
-/** Event counts per timeline column, up to the furthest time played. */
+/**
+ * Returns the number of events in each column of the timeline, up to the furthest time played.
+ * Returns null until the worker has counted them.
+ */
 export function useMarks({ columnEdges }: TimelineScale): Counts | null {
   useMarking(columnEdges);
   return useApp((state) => countsBy(state, columnEdges));

@@ -118,7 +118,10 @@ function medianLatency(operations: readonly OperationRecord[]): number | null {
   return times[Math.floor((times.length - 1) / 2)] ?? null;
 }
 
-/** Table rows for each modelled delay and its source, then the run's median read and write latencies. */
+/**
+ * Returns a table row for each modelled delay and its source, followed by rows for the run's median
+ * write and read latencies.
+ */
 function delayRows(
   { modelCard: words }: InsideMessages,
   card: ModelCard,
@@ -126,8 +129,8 @@ function delayRows(
 ) {
   const { rows, sources } = words;
   const given = card.fromEpisode ? sources.modelled : sources.scenario;
-  const spanText = (one: DelayRange | null): string =>
-    one === null ? words.none : span(one.least, one.most);
+  const spanText = (range: DelayRange | null): string =>
+    range === null ? words.none : span(range.least, range.most);
   const answered = operations.filter(({ outcome }) => outcome === 'ok');
   const measured = (reads: boolean): string => {
     const middle = medianLatency(answered.filter(({ op }) => (op.f === 'read') === reads));

@@ -12,7 +12,10 @@ import { Timeouts } from './timeouts.tsx';
 import { useTunableWords } from './words.ts';
 import { inOpening } from '../../app/player/guided.ts';
 
-/** The keys are released panel ids. */
+/**
+ * The view of each tab, keyed by panel id. The ids must not change, because browsers keep them in
+ * their history.
+ */
 const TABS = {
   sliders: SystemSettings,
   tunable: Quorums,
@@ -32,7 +35,8 @@ export function MoreSettings() {
   const scenario = useApp((state) => state.scenario);
   const isOpening = useApp(inOpening);
   const hasSliders = system !== undefined && slidersOf(system.record, scenario).length > 0;
-  // The opening is scripted, so there is nothing to set in it.
+  // The guided opening is scripted and has no settings to change, so it gets only the tab that
+  // describes the model.
   const tabs = TAB_IDS.filter((tab) =>
     isOpening ? tab === 'model' : tab !== 'sliders' || hasSliders,
   );

@@ -2,7 +2,10 @@ import type { Replays } from './use-replays.ts';
 import { useTunableWords } from './words.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
-/** Keeps its room when the replays are done, so that nothing below it moves. */
+/**
+ * Shows the progress of the background replays. It keeps its height when they are done, so that the
+ * content below does not move.
+ */
 export function ReplayProgress({ progress, hasFailed }: Omit<Replays<unknown>, 'rows'>) {
   const { whatIf } = useTunableWords();
   if (hasFailed) return <p role="alert">{whatIf.failed}</p>;

@@ -20,7 +20,10 @@ function Warnings({ warnings }: Pick<CustomInspection, 'warnings'>) {
   );
 }
 
-/** Each row is labelled with the expression that reads it in the user's code. */
+/**
+ * Shows the state of a replica that runs the user's own protocol. Each row is labelled with the
+ * expression that reads its value in the user's code.
+ */
 export function CustomParts({ inspectorContext, inspection }: PartsProps) {
   if (inspection?.protocol !== 'custom') return null;
   const {

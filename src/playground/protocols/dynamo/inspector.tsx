@@ -13,7 +13,7 @@ import { Acceptors, Proposers } from './paxos-inspector.tsx';
 import type { DynamoProps } from './paxos-inspector.tsx';
 
 /** Maximum number of keys in the all-replicas table, so that differences stay easy to spot. */
-const COMPARED = 8;
+const MAX_COMPARED_KEYS = 8;
 
 const dynamoOf = (inside: ReplicaInspection | null | undefined): DynamoInspection | null =>
   inside?.protocol === 'dynamo' ? (inside as DynamoInspection) : null;
@@ -123,7 +123,7 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
   const keys = [
     ...new Set(insides.flatMap((inside) => inside?.versions.map(({ key }) => key) ?? [])),
   ];
-  const compared = keys.slice(0, COMPARED);
+  const compared = keys.slice(0, MAX_COMPARED_KEYS);
   return (
     <>
       <TitledTable
@@ -139,14 +139,14 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
             ),
             ...compared.map((key) => {
               if (!inside) return inspector.believes.down;
-              const version = inside.versions.find((one) => one.key === key);
+              const version = inside.versions.find((candidate) => candidate.key === key);
               return version ? money(version.data) : inspector.states.missing;
             }),
           ],
         }))}
       />
-      {keys.length > COMPARED && (
-        <p className="second">{inspector.more({ moreCount: keys.length - COMPARED })}</p>
+      {keys.length > MAX_COMPARED_KEYS && (
+        <p className="second">{inspector.more({ moreCount: keys.length - MAX_COMPARED_KEYS })}</p>
       )}
     </>
   );
@@ -157,7 +157,7 @@ function Peers({ inspectorContext, inspection }: DynamoProps) {
   const { replicas } = inspectorContext.inspection;
   const rows = inspection.roots.map(({ peer, root }) => {
     const other = dynamoOf(replicas[peer]?.inspection);
-    const theirs = other?.roots.find((one) => one.peer === inspectorContext.selectedReplica);
+    const theirs = other?.roots.find((entry) => entry.peer === inspectorContext.selectedReplica);
     const same = theirs === undefined ? 'unknown' : theirs.root === root ? 'same' : 'different';
     const belief = inspection.suspected.includes(peer) ? 'down' : 'alive';
     return { peer, same, belief } as const;

@@ -1,3 +1,8 @@
+/**
+ * The text of the _Model and limits_ panel for the Dynamo protocol: which features are simulated,
+ * which are left out, and the settings in force.
+ */
+
 import { isSerial } from '../../../engine/internal.ts';
 import type { DynamoConfig, ServiceModel } from '../../../engine/internal.ts';
 import { count, duration } from '../../../ui/text/format.ts';
@@ -6,7 +11,7 @@ import type { Fact } from '../../../ui/kit/facts.tsx';
 import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 import { RECORDED_FIGURES } from '../recorded-figures.ts';
 
-function dynamoRuns(
+function dynamoFeatures(
   words: InsideMessages['modelCard']['dynamo'],
   config: DynamoConfig,
 ): SimulatedFeatures {
@@ -51,8 +56,11 @@ function dynamoRuns(
   };
 }
 
-/** Lists the features simulated for Dynamo with Paxos, which uses ballots as timestamps. Only plain reads repair. */
-function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
+/**
+ * Lists the features that are simulated for Dynamo with Paxos, which uses ballots as timestamps.
+ * Read repair is listed only if reads do not go through Paxos.
+ */
+function paxosFeatures({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
   const { follows: reference, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;
   const { hintedHandoff, readRepair } = config;
@@ -126,8 +134,8 @@ export const dynamoModel: Omit<ProtocolUi, 'Inspector'> = {
   simulatedFeatures: (words, model) => {
     const config = model.config as DynamoConfig;
     return isSerial(config.write)
-      ? paxosRuns(words, config)
-      : dynamoRuns(words.modelCard.dynamo, config);
+      ? paxosFeatures(words, config)
+      : dynamoFeatures(words.modelCard.dynamo, config);
   },
   facts: dynamoFacts,
   describeDefaults: ({ asShipped: { values }, modelCard }, { model, quorums }, whose) => {

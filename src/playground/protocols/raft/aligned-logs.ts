@@ -15,8 +15,8 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
 }
 
 /**
- * The first log index to show when Raft logs are displayed side by side. A log may omit its old entries, so this is the
- * highest index at which a log starts.
+ * Returns the first log index to show when Raft logs are displayed side by side. A log may omit its
+ * old entries, so this is the highest index at which any log starts.
  */
 export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));

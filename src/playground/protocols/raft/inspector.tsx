@@ -88,7 +88,7 @@ export function RaftParts({ inspectorContext, inspection }: PartsProps) {
   );
 }
 
-/** Heading with buttons to page through the logs. A null callback disables its button. */
+/** Shows a heading with buttons to page through the logs. A null callback disables its button. */
 function LogsHead({
   inspectorContext,
   title,

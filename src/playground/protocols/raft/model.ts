@@ -1,3 +1,8 @@
+/**
+ * The text of the _Model and limits_ panel for Raft: which features are simulated, which are left
+ * out, and the settings in force.
+ */
+
 import type { RaftConfig } from '../../../engine/internal.ts';
 import { duration, span } from '../../../ui/text/format.ts';
 import type { InsideMessages } from '../../../ui/text/inspector/en/index.ts';
@@ -5,7 +10,7 @@ import type { Fact } from '../../../ui/kit/facts.tsx';
 import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 import { RECORDED_FIGURES } from '../recorded-figures.ts';
 
-function raftRuns(
+function raftFeatures(
   words: InsideMessages['modelCard']['raft'],
   config: RaftConfig,
 ): SimulatedFeatures {
@@ -55,7 +60,7 @@ function raftFacts(card: InsideMessages['modelCard'], config: RaftConfig): Fact[
 }
 
 export const raftModel: Omit<ProtocolUi, 'Inspector'> = {
-  simulatedFeatures: ({ modelCard }, { config }) => raftRuns(modelCard.raft, config as RaftConfig),
+  simulatedFeatures: ({ modelCard }, { config }) => raftFeatures(modelCard.raft, config as RaftConfig),
   facts: ({ modelCard }, { config }) => raftFacts(modelCard, config as RaftConfig),
   describeDefaults: ({ asShipped: { values } }, { model }, whose) => {
     const {

@@ -62,7 +62,10 @@ function runRows({ words, state }: MetricsExportSource): readonly Row[] {
   ];
 }
 
-/** The rows are named after the fields of `simulate --json`. */
+/**
+ * Returns the counts of request outcomes. The rows are named after the fields in the output of
+ * `simulate --json`.
+ */
 function outcomeRows({ words, state: { summary } }: MetricsExportSource): readonly Row[] {
   const paths = { run: 'outcomes', fault: 'outcomes.latestFault', named: 'outcomes.named' };
   const windows = [
@@ -80,7 +83,10 @@ function outcomeRows({ words, state: { summary } }: MetricsExportSource): readon
   );
 }
 
-/** The cities from which requests were sent, each with a test of a site's index. */
+/**
+ * Returns the cities from which requests were sent. Each city's `has` tests whether the site with a
+ * given index is in that city.
+ */
 function citiesOf({ words, state: { scenario, summary } }: MetricsExportSource) {
   const cityOf = cityIn(scenario);
   const cities = scenario.sites.map(({ id }) => cityOf(id));
@@ -92,7 +98,10 @@ function citiesOf({ words, state: { scenario, summary } }: MetricsExportSource) 
   }));
 }
 
-/** As Inspect counts it: for each side during a partition, and otherwise for each city over the whole run. */
+/**
+ * Returns the availability in the same way as the Inspect drawer shows it: for each side during a
+ * partition, and otherwise for each city over the whole run.
+ */
 function availabilityRows(source: MetricsExportSource): readonly Row[] {
   const { words, metricsText, state } = source;
   const { groups, outcomes, wholeRun, time } = state.summary;
@@ -239,7 +248,10 @@ function sessionRows({
   );
 }
 
-/** The charts' data, one row per chart column: one second, or several in a long run. */
+/**
+ * Returns the charts' data as a table, with one row per chart column. A column covers one second,
+ * or several seconds in a long run.
+ */
 export function bySecond(source: MetricsExportSource, text: ShareMessages): Table {
   const { summary } = source.state;
   const { operations } = summary;

@@ -22,7 +22,10 @@ export async function loadSharedLinkBanner(language: Language): Promise<Componen
   return SharedLinkBanner;
 }
 
-/** Offers the story again, once the banner has gone. */
+/**
+ * Shows a button that plays the shared run's story (a short captioned replay), so that it stays
+ * available after the banner has closed.
+ */
 export function VisitStoryTool() {
   const story = useLazy(useApp((now) => hasStory(now) && !now.embedded) ? loadStoryOffer : null);
   return story && <story.StoryTool />;

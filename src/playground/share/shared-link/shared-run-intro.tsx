@@ -14,7 +14,10 @@ interface Props {
   readonly text: ShareMessages['lent'];
 }
 
-/** For a run without a story, and one that its sender wants played. */
+/**
+ * Summarizes a shared run in one sentence, with a Play button. It is used if the run has no
+ * captioned story, or if its link starts playback at once.
+ */
 function PlainIntro({ run, text, warning }: Props & { readonly warning: string }) {
   const { dismissSharedBanner } = useActions();
   const scenario = useApp((state) => state.scenario);

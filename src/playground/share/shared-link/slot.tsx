@@ -9,7 +9,10 @@ const loadCode = () => import('./shared-link-banner.tsx');
 const loadSharedLink: Load<ComponentType> = async (language) =>
   (await loadCode()).loadSharedLinkBanner(language);
 
-/** The story of the user's own run is in Share. */
+/**
+ * Shows, in the bottom bar's menu, the button that plays a captioned replay (the "story") of a run
+ * that is not the user's own. For the user's own run, that button is in the Share panel.
+ */
 export function StoryToolSlot() {
   const code = useLazy(useApp(({ ownRunId }) => ownRunId === null) ? loadCode : null);
   return code && <code.VisitStoryTool />;

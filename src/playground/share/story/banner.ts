@@ -1,13 +1,17 @@
-/** Words a run in one sentence: the worst that happened, and the faults that did it. */
+/**
+ * Summarizes a run in one sentence for the banner of a shared link: its worst result, and the
+ * faults that caused that result.
+ */
 import type { State } from '../../../app/state/state.ts';
 import { countedIn, failuresIn, lossesIn } from './counted.ts';
 import { faultsOf, harmsOf } from './harm.ts';
 import type { Fault, Harm } from './harm.ts';
 import type { StoryMessages } from './text/en.ts';
 
-function settingOf(faults: readonly Fault[]): keyof StoryMessages['settings'] {
+function faultPhraseKey(faults: readonly Fault[]): keyof StoryMessages['settings'] {
   const isPartitioned = faults.some(({ kind }) => kind === 'partition');
-  // A partition stands for its cables, and stays the same fault when its sides change.
+  // Count each fault once. Skip the individual cut links if there is a partition, and skip a fault
+  // that directly continues another of its kind, as when a partition's sides change.
   const kinds = faults
     .filter(({ kind }) => kind !== 'cut' || !isPartitioned)
     .filter(
@@ -39,11 +43,12 @@ export function bannerText({ banner, settings, results, blame }: StoryMessages, 
     ({ kind, at, faults }) =>
       kinds.includes(kind) &&
       at >= since &&
-      // The window also counts the anomalies that its faults caused after the repair.
+      // Also include the anomalies that a fault caused after it was repaired, as the time window's
+      // counts do.
       (at < (until ?? Infinity) || (kind !== 'failed' && faults.length > 0)),
   );
   const blamed = [...new Set(harms.flatMap(({ faults }) => faults))];
-  const setting = settingOf(blamed.length > 0 ? blamed : faultsOf(state));
+  const setting = faultPhraseKey(blamed.length > 0 ? blamed : faultsOf(state));
   const hasOtherCause = setting !== 'none' && harms.some(({ faults }) => faults.length === 0);
   return banner({
     setting: settings[setting],

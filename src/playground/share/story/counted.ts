@@ -1,10 +1,14 @@
-/** Which of a run's requests its story counts. */
+/**
+ * Decides which requests are counted in a run's story (the captioned replay that a shared link
+ * offers): those during the run's only fault, or all of them.
+ */
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
 
 /**
- * A story counts the requests of the run's only fault, unless that would leave out something that the meters show:
- * another fault, all the anomalies, or lost writes, which the consistency meter adds up over the whole run.
+ * Returns true if the story counts the requests of the whole run. It counts only those during the
+ * run's single fault, unless that would omit something that the meters show: another fault, all of
+ * the anomalies, or lost writes, which the consistency meter adds up over the whole run.
  */
 export const countsWholeRun = (summary: RunSummary): boolean => {
   const { faultyStretches, wholeRun } = summary;
@@ -20,6 +24,7 @@ export const countsWholeRun = (summary: RunSummary): boolean => {
 const countedOfFault = ({ outcomes, wholeFault }: RunSummary): ShownOutcomes =>
   wholeFault ? { ...wholeFault, sides: [] } : outcomes;
 
+/** Returns the request outcomes that the story reports. */
 export function countedIn(
   summary: RunSummary,
   isWholeRun = countsWholeRun(summary),
@@ -27,13 +32,19 @@ export function countedIn(
   return isWholeRun ? summary.wholeRun : countedOfFault(summary);
 }
 
-/** Unlike availability, this includes the requests to a replica that was down: their customers suffered too. */
+/**
+ * Returns the numbers of failed requests and of all requests. Unlike the availability metric, both
+ * include requests to a replica that was down, because those clients were affected too.
+ */
 export const failuresIn = ({ availability: { answered, closed }, down }: ShownOutcomes) => ({
   failed: closed + down - answered,
   total: closed + down,
 });
 
-/** A write that a live replica still holds is not lost yet. */
+/**
+ * Returns the number of lost writes. A write that a live replica still holds is only at risk, and
+ * is not counted.
+ */
 export const lossesIn = ({ lostWrite, atRisk = 0 }: ShownOutcomes): number => lostWrite - atRisk;
 
 export const otherViolationsIn = (all: ShownOutcomes): number =>

@@ -1,4 +1,12 @@
-/** Finds the faults, repairs and changes of mode in a run, and chooses those that did most harm. */
+/**
+ * Chooses the events that a run's story (its short captioned replay) presents. An event is a fault,
+ * a repair or a change of mode.
+ *
+ * Interventions that are close in time are first grouped into events. Each failed request, wrong
+ * answer and lost write is then attributed to the events that caused it, and the events with the
+ * most harm are chosen. Ties are broken by how much an event changed the failure rate, the anomaly
+ * rate and the number of sides.
+ */
 import { SECOND } from '../../../engine/internal.ts';
 import type { Intervention, Micros } from '../../../engine/internal.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
@@ -6,22 +14,29 @@ import type { Harm } from './harm.ts';
 
 export interface StoryEvent {
   readonly at: Micros;
-  /** The last moment before the next event, or the story's end. */
+  /** The last moment before the next event, or the end of the story if there is no next event. */
   readonly until: Micros;
   readonly actions: readonly Intervention[];
-  /** True if it leaves no fault in force. */
+  /** True if no fault is active after this event. */
   readonly repairsAll: boolean;
 }
 
-/** Faults that follow each other more closely, such as taps on several cables, are one event. So are repairs. */
-const TOGETHER: Micros = SECOND;
+/**
+ * Faults that are less than this far apart, such as cuts of several cables in a row, form one
+ * event. The same holds for repairs.
+ */
+const GROUPING_GAP: Micros = SECOND;
 
 const isRepair = ({ kind }: Intervention): boolean =>
   /heal|restart|resume|unblock|release/.test(kind);
 
-/** One press can repair faults of every kind, also those that a setting ends. */
-const belongTogether = (one: Intervention, next: Intervention): boolean =>
-  next.at === one.at || (next.at - one.at < TOGETHER && isRepair(one) === isRepair(next));
+/**
+ * Returns true if two consecutive interventions belong to the same event. Simultaneous ones always
+ * do, because one press of Repair can end faults of every kind, including faults that are ended by
+ * a `set` intervention.
+ */
+const belongTogether = (previous: Intervention, next: Intervention): boolean =>
+  next.at === previous.at || (next.at - previous.at < GROUPING_GAP && isRepair(previous) === isRepair(next));
 
 export function eventsOf(
   interventions: readonly Intervention[],
@@ -42,8 +57,11 @@ export function eventsOf(
   }));
 }
 
-/** What a stretch was like, each from 0 to 1: its failed requests, its anomalies, and whether it ended partitioned. */
-function situationIn({ series, wholeRun, periods }: RunSummary, from: Micros, until: Micros) {
+/**
+ * Describes a time span with three numbers, each from 0 to 1: the share of failed requests, the
+ * share of anomalies, and how divided the network was at its end.
+ */
+function severityDuring({ series, wholeRun, periods }: RunSummary, from: Micros, until: Micros) {
   let requests = 0;
   let answered = 0;
   for (const second of series.filter(({ at }) => at >= from && at < until)) {
@@ -61,17 +79,20 @@ function situationIn({ series, wholeRun, periods }: RunSummary, from: Micros, un
   ];
 }
 
-/** These are news even in a run without requests. */
-const WEIGHTS: Partial<Record<Intervention['kind'], number>> = {
+/** A base score for the kinds of event that are worth presenting even in a run without requests. */
+const BASE_SCORES: Partial<Record<Intervention['kind'], number>> = {
   switch: 1,
   crash: 0.2,
   pause: 0.2,
 };
 
-/** How many failed requests one request of each kind counts as. */
-const GRAVITY: Record<Harm['kind'], number> = { failed: 1, wrong: 2, lost: 5 };
+/** The weight of each kind of harm, relative to one failed request. */
+const HARM_WEIGHTS: Record<Harm['kind'], number> = { failed: 1, wrong: 2, lost: 5 };
 
-/** The `count` events that did most harm, in the order of time. Of equals, those that changed the situation most. */
+/**
+ * Returns the `count` events that did the most harm, in chronological order. Among events with
+ * equal harm, prefers those that changed the state of the system most.
+ */
 export function weightiest(
   events: readonly StoryEvent[],
   summary: RunSummary,
@@ -79,12 +100,14 @@ export function weightiest(
   count: number,
 ) {
   const weighed = events.map((event, index) => {
-    const before = situationIn(summary, events[index - 1]?.at ?? 0, event.at - 1);
-    const changes = situationIn(summary, event.at, event.until).map((now, at) => now - before[at]!);
-    const own = Math.max(...event.actions.map(({ kind }) => WEIGHTS[kind] ?? 0));
-    // What gets worse explains the outcome, and so counts for more than what gets better.
-    const change = changes.reduce((sum, one) => sum + Math.max(one, -one / 4), own);
-    // The last repair explains the map on which the story ends.
+    const before = severityDuring(summary, events[index - 1]?.at ?? 0, event.at - 1);
+    const changes = severityDuring(summary, event.at, event.until).map((now, at) => now - before[at]!);
+    const own = Math.max(...event.actions.map(({ kind }) => BASE_SCORES[kind] ?? 0));
+    // A change for the worse counts four times as much as an improvement, because it explains the
+    // outcome.
+    const change = changes.reduce((sum, delta) => sum + Math.max(delta, -delta / 4), own);
+    // Give a high score to a final repair, because it explains the state of the map at the end of
+    // the story.
     const isEnding = event.repairsAll && event === events.at(-1);
     const worsening = Math.max(0.001, changes[0]! + changes[1]!);
     return { event, harm: 0, change: isEnding ? 10 : change, worsening };
@@ -92,17 +115,19 @@ export function weightiest(
   const latest = (time: Micros, fits: (action: Intervention) => boolean) =>
     weighed.findLast(({ event }) => event.at <= time && event.actions.some(fits)) ?? [];
   for (const { kind, count: requests, at, lostAt, faults } of harms) {
-    const causes = faults.flatMap(({ since }) => latest(since, (one) => !isRepair(one)));
-    // A write that a partition dooms is lost by the repair.
+    const causes = faults.flatMap(({ since }) => latest(since, (action) => !isRepair(action)));
+    // If a write was lost only after its fault had ended, attribute the loss to the repair. A write
+    // made during a partition is overwritten when the sides reconnect.
     const repair = faults.some(({ until }) => until <= (lostAt ?? -1)) && latest(lostAt!, isRepair);
-    const cause = faults.length > 0 ? causes : latest(at, (one) => one.kind === 'switch');
+    const cause = faults.length > 0 ? causes : latest(at, (action) => action.kind === 'switch');
     const blamed = new Set([repair || cause].flat());
-    // Overlapping faults share the harm by how much worse each made things.
+    // Divide the harm among overlapping faults, in proportion to how much each one raised the rates
+    // of failures and anomalies.
     const total = [...blamed].reduce((sum, { worsening }) => sum + worsening, 0);
-    for (const one of blamed) one.harm += GRAVITY[kind] * requests * (one.worsening / total);
+    for (const entry of blamed) entry.harm += HARM_WEIGHTS[kind] * requests * (entry.worsening / total);
   }
   const chosen = weighed
     .toSorted((a, b) => Math.round(b.harm) - Math.round(a.harm) || b.change - a.change)
     .slice(0, count);
-  return weighed.filter((one) => chosen.includes(one)).map(({ event }) => event);
+  return weighed.filter((entry) => chosen.includes(entry)).map(({ event }) => event);
 }

@@ -1,4 +1,7 @@
-/** The figures that prove a step's sentences. */
+/**
+ * The tables and pictures that are shown below the sentences of a step in a run's story (its short
+ * captioned replay).
+ */
 import type { CSSProperties } from 'react';
 import type { Phone } from '../../../app/state/state.ts';
 import { count } from '../../../ui/text/format.ts';
@@ -43,12 +46,12 @@ const MEASURES = [
   ['other', otherViolationsIn],
 ] as const;
 
-/** These count a part of the row above them. */
-const isPart = (name: string): boolean => name !== 'failed' && name !== 'wrong';
+/** Returns true for a row that is a subtotal of the `failed` or `wrong` row above it. */
+const isSubtotal = (name: string): boolean => name !== 'failed' && name !== 'wrong';
 
 function Modes({ text, label, columns }: Pick<Wording, 'text'> & NonNullable<StepText['modes']>) {
   const rows = MEASURES.filter(
-    ([name, measure]) => !isPart(name) || columns.some(({ outcomes }) => measure(outcomes) > 0),
+    ([name, measure]) => !isSubtotal(name) || columns.some(({ outcomes }) => measure(outcomes) > 0),
   );
   return (
     <table className="told-table">
@@ -65,7 +68,7 @@ function Modes({ text, label, columns }: Pick<Wording, 'text'> & NonNullable<Ste
       </thead>
       <tbody>
         {rows.map(([name, measure]) => (
-          <tr key={name} data-part={isPart(name) || undefined}>
+          <tr key={name} data-part={isSubtotal(name) || undefined}>
             <th scope="row">{text.table[name]}</th>
             {columns.map(({ outcomes }, index) => (
               <td key={index} data-bad={measure(outcomes) > 0 || undefined}>
@@ -92,7 +95,7 @@ export function Figure({
   return answers && <Answers words={wording.words} {...answers} />;
 }
 
-/** What a phone last asked, and what it has been told. */
+/** Shows a client's latest request and the reply to it. */
 export function LastAnswer({
   wording,
   phone,

@@ -1,4 +1,10 @@
-/** Lists the harm in a run, each with the faults that can have done it. */
+/**
+ * Lists the harm in a run (failed requests, wrong answers and lost writes), and attributes each
+ * item to the faults that may have caused it.
+ *
+ * The attribution is a heuristic. It takes the faults of a fitting kind that were active at the
+ * time. If there are none, it takes those that had just ended or were about to begin.
+ */
 import { SECOND, playedInterventions, spansOf } from '../../../engine/internal.ts';
 import type { FoundViolation, LostWrite, Micros, WindowFault } from '../../../engine/internal.ts';
 import { playedRunOf } from '../../../app/run/played.ts';
@@ -7,30 +13,39 @@ import type { State } from '../../../app/state/state.ts';
 export interface Fault {
   readonly kind: WindowFault;
   readonly since: Micros;
-  /** Infinity while it lasts. */
+  /** When the fault ended, or Infinity if it is still active. */
   readonly until: Micros;
 }
 
 export interface Harm {
   readonly kind: 'failed' | 'wrong' | 'lost';
   readonly count: number;
-  /** When the requests were due. */
+  /** The time at which the affected requests were due to be sent. */
   readonly at: Micros;
-  /** Empty if it would have happened in a healthy system too. */
+  /**
+   * The faults that may have caused this harm. Empty if it would have happened in a healthy system
+   * too.
+   */
   readonly faults: readonly Fault[];
-  /** For a lost write, when it was lost. */
+  /** For a lost write, the time at which it was lost. */
   readonly lostAt?: Micros;
 }
 
-/** A fault or a repair has been noticed, and any election held, within this time. */
+/**
+ * The time within which the replicas are assumed to have detected a fault or a repair, and to have
+ * finished any election.
+ */
 export const NOTICED: Micros = 3 * SECOND;
 
 const DELAYING: readonly WindowFault[] = ['hold', 'pause', 'extra', 'disk', 'storm'];
 const SEPARATING: readonly WindowFault[] = [...DELAYING, 'partition', 'block', 'loss'];
 const FAILING: readonly WindowFault[] = [...SEPARATING, 'crash'];
 
-/** The faults that can be behind the cause which the engine has traced. Any other cause can have any of `FAILING`. */
-const BEHIND: Partial<
+/**
+ * Maps each cause that the engine can report for an anomaly to the kinds of fault that can produce
+ * it. A cause that is not listed can come from any kind in `FAILING`.
+ */
+const FAULTS_BY_CAUSE: Partial<
   Record<FoundViolation['cause']['kind'] | LostWrite['cause'], readonly WindowFault[]>
 > = {
   cut: ['partition', 'block', 'storm'],
@@ -42,7 +57,10 @@ const BEHIND: Partial<
   'mode-switch': [],
 };
 
-/** The faults that have begun. A `cut` is one cable; the partition that several make is listed beside them. */
+/**
+ * Returns the faults that have begun so far. Each cut link is listed as a `cut`. If the cuts split
+ * the network, the resulting `partition` is listed too.
+ */
 export function faultsOf(state: State): Fault[] {
   const { scenario, summary } = state;
   const partitions = summary.periods
@@ -52,7 +70,7 @@ export function faultsOf(state: State): Fault[] {
   return [...partitions, ...spans.filter(({ since }) => since <= summary.time)];
 }
 
-const firstOf = (...choices: Fault[][]): Fault[] => choices.find(({ length }) => length > 0) ?? [];
+const firstNonEmpty = (...choices: Fault[][]): Fault[] => choices.find(({ length }) => length > 0) ?? [];
 
 export function harmsOf(state: State): Harm[] {
   const { series, violations, lostWrites, operations } = state.summary;
@@ -62,10 +80,11 @@ export function harmsOf(state: State): Harm[] {
   const invoked = new Map(operations.map(({ id, invokedAt }) => [id, invokedAt]));
 
   const failures = series.flatMap(({ at, closed, answered, down }): Harm[] => {
-    // A request that was open when a fault began is that fault's too.
+    // If no fault was active, blame a fault that began shortly afterwards, while the request was
+    // still pending.
     const around = (kinds: readonly WindowFault[], from: Micros) =>
-      firstOf(during(kinds, from, at), during(kinds, from, at + NOTICED));
-    const atWorking = () => firstOf(around(FAILING, at - NOTICED), around(['cut', 'skew'], at));
+      firstNonEmpty(during(kinds, from, at), during(kinds, from, at + NOTICED));
+    const atWorking = () => firstNonEmpty(around(FAILING, at - NOTICED), around(['cut', 'skew'], at));
     const atDown = () => around(['crash', 'pause'], at);
     return (
       [
@@ -78,11 +97,12 @@ export function harmsOf(state: State): Harm[] {
   });
 
   const wrong = violations.map(({ blame, time, cause }): Harm => {
-    const kinds = BEHIND[cause.kind] ?? FAILING;
+    const kinds = FAULTS_BY_CAUSE[cause.kind] ?? FAILING;
     const missedAt = invoked.get(cause.missed ?? blame) ?? time;
-    // Replicas that are catching up after a repair lag because of the fault.
+    // Also consider faults that have just ended, because replicas still lag while they catch up
+    // after a repair.
     const ended = during(FAILING, time - NOTICED, time).filter(({ until }) => until <= time);
-    const blamed = firstOf(
+    const blamed = firstNonEmpty(
       during(kinds, missedAt, time),
       ended,
       during(cause.kind === 'cut' ? ['cut'] : [], missedAt, time),
@@ -92,9 +112,10 @@ export function harmsOf(state: State): Harm[] {
 
   const lost = lostWrites.map(({ version, cause, at: lostAt }): Harm => {
     const at = invoked.get(version) ?? lostAt;
-    // A replica that restarts has missed the writes of its downtime.
+    // Also consider faults that have ended, because a restarted replica lacks the writes that were
+    // made while it was down.
     const ended = during(FAILING, at - NOTICED, lostAt).filter(({ until }) => until <= lostAt);
-    const blamed = firstOf(during(BEHIND[cause] ?? FAILING, at, lostAt), ended);
+    const blamed = firstNonEmpty(during(FAULTS_BY_CAUSE[cause] ?? FAILING, at, lostAt), ended);
     return { kind: 'lost', count: 1, at, lostAt, faults: cause === 'mode-switch' ? [] : blamed };
   });
 

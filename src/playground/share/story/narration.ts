@@ -1,4 +1,7 @@
-/** Words the steps of a story. An event's step says what the run's own caption would at that moment. */
+/**
+ * Builds the text of each step of a run's story (the short captioned replay that a shared link
+ * offers). The step for an event reuses the caption that the playground would show at that moment.
+ */
 import type { Intervention, Mode } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { isChangedCp, isTuned, isVoted, overridden } from '../../../app/run/main-service.ts';
@@ -44,20 +47,23 @@ function modeSentence(wording: Wording, end: State, mode: Mode): string {
     : text.modes.levels({ mode: name, levels: words.mode.levels({ reads, writes }) });
 }
 
-/** The phones that ask something before the story's end. */
+/** Returns the ids of the user-driven clients that send a request before the story ends. */
 export const actorsOf = ({ run, summary }: State): string[] =>
   summary.phones
     .map(({ client }) => client)
     .filter((client) =>
       run.interventions.some(
-        (intervention) =>
-          intervention.kind === 'invoke' &&
-          intervention.client === client &&
-          intervention.at <= summary.time,
+        (action) =>
+          action.kind === 'invoke' &&
+          action.client === client &&
+          action.at <= summary.time,
       ),
     );
 
-/** The map marks a phone with its initial alone. */
+/**
+ * Returns a client's name followed by its initial, because the map labels the client with the
+ * initial alone.
+ */
 function nameAndMark({ words }: Wording, client: string): string {
   const name = personName(words, client);
   const initial = personInitial(words, client);
@@ -75,7 +81,8 @@ function startOf(wording: Wording, { end, skippedCount, original }: Story): Step
       lines: [skippedCount > 0 && text.skipped({ skippedCount })],
     };
   const actors = actorsOf(end);
-  // Between cities, the map keeps the playground's first two phones, even if they are idle.
+  // On a map of several cities, the playground's first two clients are shown even if they are idle,
+  // so mention them too.
   const idleCount = customerCount === 0 ? Infinity : isAcrossIndia(scenario) ? 2 : 0;
   const phones = summary.phones
     .map(({ client }) => client)
@@ -114,8 +121,8 @@ function startOf(wording: Wording, { end, skippedCount, original }: Story): Step
 function actionText(wording: Wording, end: State, actions: readonly Intervention[]): string {
   const { words, faults, text } = wording;
   const action = actions.at(-1)!;
-  const hosts = [...new Set(actions.flatMap((one) => ('host' in one ? one.host : [])))];
-  const cableCount = new Set(actions.flatMap((one) => ('fibres' in one ? one.fibres : []))).size;
+  const hosts = [...new Set(actions.flatMap((other) => ('host' in other ? other.host : [])))];
+  const cableCount = new Set(actions.flatMap((other) => ('fibres' in other ? other.fibres : []))).size;
   const { kind } = action;
   if (kind === 'cut' || kind === 'heal') return text.events[kind]({ cableCount });
   if (kind === 'crash' || kind === 'pause' || kind === 'restart' || kind === 'resume')
@@ -126,7 +133,10 @@ function actionText(wording: Wording, end: State, actions: readonly Intervention
   return text.events.other({ phrase: upperFirst(interventionPhrase({ faultContext }, action)) });
 }
 
-/** What happens at the start of an event's step. It is known before the step is measured. */
+/**
+ * Describes the event with which a step begins. The text needs no measurements, so it is available
+ * before the worker has summarized the step.
+ */
 export function eventText(
   wording: Wording,
   end: State,
@@ -152,14 +162,15 @@ function situationOf(
 ): StepText {
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
   const isRepaired = outcomes.window.until !== null;
-  // The phones stand below the caption, so it quotes a request only to say what this step's repair made of it.
+  // The clients' replies are shown below the caption anyway. So let the caption quote an example
+  // request only if this step's repair changed its result.
   const isOwnRepair = !!event && isRepaired && outcomes.window.until >= event.at;
   const general = isOwnRepair ? outcomes : { ...outcomes, example: null };
   const [headline, line] = runCaption(words, {
     ...end,
     summary: { ...rest, outcomes: general },
     playhead: summary.time,
-    // Locked, the caption does not invite its reader to act.
+    // Pretend that the run is read-only, so that the caption does not prompt the reader to act.
     lock: 'play',
     showWholeRun: false,
   });
@@ -172,7 +183,8 @@ function situationOf(
   }));
   const isApart = summary.groups.length > 1 && rows.length > 1;
   return {
-    // The step has already said what became of the leader.
+    // The step's first sentence already says that the leader crashed, so avoid repeating that in
+    // the headline.
     headline:
       headline === words.headline.leaderDown && hitsLeader && event?.actions[0]?.kind === 'crash'
         ? words.headline.noLeader
@@ -208,7 +220,7 @@ function otherModesOf(wording: Wording, story: Story, summaries: readonly RunSum
     .map((mode) => words.rules[mode].technicalName)
     .join(' → ');
   const counted = [own, ...runs.map(({ outcomes }) => outcomes)];
-  const hasOthers = counted.some((one) => otherViolationsIn(one) > 0);
+  const hasOthers = counted.some((outcomes) => otherViolationsIn(outcomes) > 0);
   const label = windowLabel(words, own.window, isWholeRun);
   const hasLater = counted.some(({ foundAfter = 0 }) => foundAfter > 0);
   return {
@@ -225,7 +237,10 @@ function otherModesOf(wording: Wording, story: Story, summaries: readonly RunSum
   };
 }
 
-/** Null until the step's moments are among `measured`. */
+/**
+ * Returns the text of the step at `index`, or null if `measured` does not yet include the summaries
+ * that the step needs.
+ */
 export function tell(
   wording: Wording,
   story: Story,
@@ -250,7 +265,7 @@ export function tell(
   return ofOthers.length < story.others.length ? null : otherModesOf(wording, story, ofOthers);
 }
 
-/** The whole story as the recorder takes it. */
+/** Converts the whole story to the format that the demo recorder accepts. */
 export function captioned(
   wording: Wording,
   { story, measured }: Pick<Telling, 'story' | 'measured'>,
@@ -271,7 +286,8 @@ export function captioned(
       return {
         until,
         sentences: [...lead, narrated.headline, ...linesOf(narrated)],
-        // A switch of mode would override the other mode.
+        // Omit the replay in the other mode if the run switches its mode, because that switch would
+        // override the replay's mode.
         replay:
           other && !end.summary.switchedMode
             ? { ...other, interventions: run.interventions }

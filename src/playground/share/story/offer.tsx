@@ -1,4 +1,7 @@
-/** The places that offer a run's story: the banner of a received link, the bar's menu, and Share. */
+/**
+ * The controls that start a run's story (its short captioned replay). They appear in the banner of
+ * a received link, in the bottom bar's menu, and in the Share panel.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { LESSON_LIMITS } from '../../../formats/lesson/types.ts';
@@ -22,7 +25,8 @@ const loadStage = () => Promise.resolve(stage);
 
 const playStory = (app: App): void =>
   whenMeasured(app, () =>
-    // Until a link's run has loaded, its scenario is unknown.
+    // Check again whether the run has a story, because its scenario was unknown until the link's
+    // run had loaded.
     hasStory(app.store.getState())
       ? tellerOf(app).play(loadStage)
       : app.actions.dismissSharedBanner(true),
@@ -74,7 +78,8 @@ export function StoryButtons({ title }: { readonly title: string }) {
   const catalogues = useLazy(loadCatalogues);
   const telling = useStore(teller.store);
   const [isTooLong, setTooLong] = useState(false);
-  // Closing Share gives up the demo. A story that has begun needs its measurements.
+  // When the Share panel closes, cancel the measurements for a demo. Keep them if the story has
+  // started playing, because it needs them.
   useEffect(
     () => () => {
       if (!app.store.getState().guided) teller.stopMeasuring();
@@ -83,7 +88,7 @@ export function StoryButtons({ title }: { readonly title: string }) {
   );
   if (!catalogues) return null;
   const { text } = catalogues;
-  // A demo is played as a lesson.
+  // Offer to record a demo only if the course is installed, because a demo is played as a lesson.
   const loadRecorder = hasPanel('learn') && provided('loadRecorderStage');
   const record = async (measured: Telling): Promise<void> => {
     const story = captioned({ ...catalogues, words }, measured, title);

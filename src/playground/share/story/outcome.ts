@@ -1,4 +1,7 @@
-/** Words what a run came to: the worst that happened, and to whom. */
+/**
+ * Builds the text of the outcome step in a run's story (its short captioned replay): the worst
+ * result, and who was affected.
+ */
 import { SECOND } from '../../../engine/internal.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
@@ -17,10 +20,13 @@ import { countedIn, countsWholeRun, failuresIn, lossesIn } from './counted.ts';
 import { NOTICED } from './harm.ts';
 import type { StepText, Wording } from './step-text.ts';
 
-/** A phone has room for this many places. */
-const MOST_ROWS = 5;
+/** The maximum number of rows in the table of sites, which is as many as fit on a phone. */
+const MAX_ROWS = 5;
 
-/** The places whose customers asked something, the worst served first. */
+/**
+ * Returns the sites from which requests were sent, starting with the lowest share of answered
+ * requests.
+ */
 const placesOf = ({ sites }: Scenario, { byPlace }: ShownOutcomes) =>
   byPlace
     .map(({ answered, closed, down }, at) => ({
@@ -33,28 +39,35 @@ const placesOf = ({ sites }: Scenario, { byPlace }: ShownOutcomes) =>
 
 function rowsOf({ words, text }: Wording, places: ReturnType<typeof placesOf>) {
   const rows = places.map((place) => ({ ...place, name: placeName(words, place.id) }));
-  if (rows.length <= MOST_ROWS) return rows;
-  const rest = rows.splice(MOST_ROWS - 1);
+  if (rows.length <= MAX_ROWS) return rows;
+  const rest = rows.splice(MAX_ROWS - 1);
   const sum = (field: 'answered' | 'total') => rest.reduce((all, row) => all + row[field], 0);
   return [...rows, { name: text.elsewhere, answered: sum('answered'), total: sum('total') }];
 }
 
-/** Names the places where most requests failed. */
+/**
+ * Returns a sentence that names the sites at which more than half of the requests failed, or false
+ * if there are none.
+ */
 function victimsText({ words, text }: Wording, places: ReturnType<typeof placesOf>) {
   const worst = places.filter(({ answered, total }) => 2 * answered < total).map(({ id }) => id);
   if (worst.length === 0) return false;
   if (worst.length === places.length && places.length > 1) return text.hitEverywhere;
-  return worst.length < MOST_ROWS
+  return worst.length < MAX_ROWS
     ? text.hit({ names: namesOf(words, worst) })
     : text.hitMany({ placeCount: worst.length });
 }
 
-/** True if working replicas failed requests only while there was no leader, or had open ones when it went. */
+/**
+ * Returns true if requests to working replicas failed only while there was no leader, or were
+ * pending when the leader was lost.
+ */
 function failedOnlyInElection(
   { leaderless, series }: RunSummary,
   { faults }: ShownOutcomes['window'],
 ): boolean {
-  // Any other fault fails requests in its own way.
+  // Consider only crashes and pauses, because any other fault can fail requests without an
+  // election.
   if (faults.length === 0 || !faults.every((kind) => /crash|pause/.test(kind))) return false;
   const { endedAt, duration = 0 } = leaderless ?? {};
   const failing = series.filter(({ answered, closed }) => answered < closed);
@@ -63,7 +76,10 @@ function failedOnlyInElection(
   );
 }
 
-/** Explains the few failures in the places that went on answering, if all of them came with the partition's start. */
+/**
+ * Returns a sentence that explains the few failures at sites that mostly stayed available, provided
+ * that all of those failures happened just after the partition began. Otherwise returns false.
+ */
 function earlyFailuresText(
   { words, text }: Wording,
   { scenario, summary }: State,
@@ -150,7 +166,8 @@ export function outcomeOf(wording: Wording, story: Story): StepText {
   const lostCount = lossesIn(counted);
   const wrong = lostCount > 0 ? text.lost({ lostCount }) : text.wrong({ wrongCount: anomalies });
   const { lines, balances, note = '' } = anomaliesOf(wording, story, counted);
-  // Where far more requests failed than went wrong, the failures are the story.
+  // If failed requests far outnumber wrong answers, or there is no picture of the wrong balances,
+  // lead with the failures.
   if (!balances || failures.failed > 2 * anomalies)
     return {
       headline: `${served} ${wrong}`,

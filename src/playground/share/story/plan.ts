@@ -1,4 +1,11 @@
-/** Divides a run, up to the moment on screen, into the steps of its story. It simulates nothing. */
+/**
+ * Plans a run's story, which is the short captioned replay that a shared link offers. The plan
+ * divides the run, up to the moment on screen, into at most six steps: the start, up to three
+ * events, the outcome, and a comparison with other modes.
+ *
+ * Planning uses only the current state and simulates nothing. The summaries that the steps need
+ * (`momentsOf`) are computed afterwards by a worker.
+ */
 import { SECOND, playedInterventions } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
 import { Alternatives } from '../../../app/compare/alternatives.ts';
@@ -18,51 +25,76 @@ import type { StoryEvent } from './events.ts';
 import { harmsOf } from './harm.ts';
 import { countedIn, countsWholeRun, failuresIn, lossesIn } from './counted.ts';
 
+/** One step of a story, with the span of simulated time that it plays. */
 export interface Stretch {
   readonly kind: 'start' | 'event' | 'outcome' | 'otherModes';
   readonly from: Micros;
-  /** The moment that its sentences are about. */
+  /** The end of the step, which is the moment that its sentences describe. */
   readonly until: Micros;
-  /** What begins it. An election follows from the stretch before, and has none. */
+  /**
+   * The event with which the step begins. A step that shows an election has no event, because the
+   * previous step caused the election.
+   */
   readonly event?: StoryEvent;
-  /** True if the event takes the leader away. */
+  /** True if the event crashes or pauses the leader. */
   readonly hitsLeader?: boolean;
-  /** The event just before it, if that has no step. Without it, the map would have changed unexplained. */
+  /**
+   * The preceding event, if that event has no step of its own. The step mentions it, because the
+   * map would otherwise change without explanation.
+   */
   readonly skipped?: StoryEvent | undefined;
 }
 
 export interface Story {
-  /** The state at the story's end. */
+  /** The app's state at the end of the story. */
   readonly end: State;
-  /** Set if this story replays another in another mode. */
+  /** If this story replays a run in another mode, the story of the original run. */
   readonly original?: Story;
   readonly stretches: readonly Stretch[];
   readonly skippedCount: number;
   readonly others: readonly Alternative[];
-  /** The two balances behind the outcome, if it has them. */
+  /**
+   * The lost write that the outcome step illustrates with two balances, or null. `split` is the
+   * same for a wrong balance during a partition.
+   */
   readonly overwrite: Overwrite | null;
   readonly split: Split | null;
 }
 
-/** With the start, the outcome and the other modes, that makes six steps. */
-const MOST_EVENTS = 3;
-/** The map is shown for this long before an event, so that the event is seen to happen. */
+/**
+ * The maximum number of events in a story. With the start, the outcome and the other modes, a story
+ * has at most six steps.
+ */
+const MAX_EVENTS = 3;
+/** How long before its event a step starts to play, so that the user sees the event happen. */
 const LEAD_IN: Micros = SECOND / 2;
-/** After a leader's loss, too short for an election timeout. */
-const AT_ONCE: Micros = 20_000;
-/** After an election, long enough for the winner's first heartbeats. */
-const SOON: Micros = 200_000;
+/**
+ * How long after the leader's failure the step stops. This is shorter than an election timeout, so
+ * there is no new leader yet.
+ */
+const AFTER_LEADER_LOSS: Micros = 20_000;
+/**
+ * How long after an election its step stops. This is long enough for the new leader's first
+ * heartbeats.
+ */
+const AFTER_ELECTION: Micros = 200_000;
 
-/** If the event took the leader away, a moment without one and a moment with the next. */
+/**
+ * If the event removed the leader, returns two times: one at which there is no leader, and one at
+ * which the next leader has been elected. Otherwise returns null.
+ */
 function electionIn({ summary, run }: State, { at, until, actions }: StoryEvent): Micros[] | null {
   const { endedAt, duration = 0 } = summary.leaderless ?? {};
   const last = actions.at(-1)!;
   if (!endedAt || !isPlayground(run) || !/crash|pause/.test(last.kind)) return null;
-  const isCause = Math.abs(endedAt - duration - at) < LEAD_IN && last.at + AT_ONCE < endedAt;
-  return isCause && endedAt + SOON <= until ? [last.at + AT_ONCE, endedAt + SOON] : null;
+  const isCause = Math.abs(endedAt - duration - at) < LEAD_IN && last.at + AFTER_LEADER_LOSS < endedAt;
+  return isCause && endedAt + AFTER_ELECTION <= until ? [last.at + AFTER_LEADER_LOSS, endedAt + AFTER_ELECTION] : null;
 }
 
-/** Where a repair lost writes, its step stops as the replicas agree, on the balance that won. */
+/**
+ * Returns the time at which an event's step ends. If the final repair lost writes, the step ends as
+ * soon as the replicas converge, to show the balance that won.
+ */
 function endOf({ summary }: State, { at, until, repairsAll }: StoryEvent): Micros {
   const { convergedAt, time } = summary;
   const isLosing = repairsAll && until === time && lossesIn(countedIn(summary)) > 0;
@@ -83,7 +115,10 @@ function balancesOf(state: State): Pick<Story, 'overwrite' | 'split'> {
   };
 }
 
-/** Tunable lies between the other two modes, so it is compared with both. */
+/**
+ * Returns the runs in other modes with which this run is compared. The tunable mode lies between
+ * the other two modes, so it is compared with both.
+ */
 function othersOf(state: State): Alternative[] {
   const { scenario, summary } = state;
   const all = new Alternatives({
@@ -92,7 +127,8 @@ function othersOf(state: State): Alternative[] {
     switchedMode: summary.switchedMode,
   });
   const counted = countedIn(summary);
-  // The first is offered, so that is the one without this run's weakness.
+  // The story offers to replay the first alternative, so put first the mode that avoids this run's
+  // main problem (failures or anomalies).
   const both = failuresIn(counted).failed > counted.anomalies ? [1, 0] : [0, 1];
   return (isTuned(currentMode(state)) ? both : [0]).flatMap((rank) => all.runForModeAt(rank) ?? []);
 }
@@ -100,22 +136,23 @@ function othersOf(state: State): Alternative[] {
 export function planStory(end: State, original?: Story): Story {
   const { scenario, summary } = end;
   const { time, resolution } = summary;
-  // A replay may hand the lead to the machine that a fault is meant for, which nobody did.
+  // Leave out the leadership transfers that a replay inserts so that a fault hits the leader. The
+  // user did not make them.
   const interventions = playedInterventions(scenario, playedRunOf(end)).filter(
-    (one) => one.kind !== 'transfer' || !resolution?.transfers.some(({ at }) => at === one.at),
+    (intervention) => intervention.kind !== 'transfer' || !resolution?.transfers.some(({ at }) => at === intervention.at),
   );
   const events = eventsOf(interventions, summary);
-  const chosen = weightiest(events, summary, harmsOf(end), MOST_EVENTS);
+  const chosen = weightiest(events, summary, harmsOf(end), MAX_EVENTS);
   const first = events[0]?.at ?? interventions[0]?.at ?? CURTAIN + 1;
   const start = Math.max(0, Math.min(time, first - 1));
   const stretches: Stretch[] = [{ kind: 'start', from: start, until: start }];
   const skippedOf = (event?: StoryEvent) =>
-    chosen.some((one) => one === event) ? undefined : event;
+    chosen.some((candidate) => candidate === event) ? undefined : event;
   for (const event of chosen) {
     const skipped = skippedOf(events[events.indexOf(event) - 1]);
     const from = Math.max(0, event.at - LEAD_IN);
     const [until = endOf(end, event), elected] =
-      (chosen.length < MOST_EVENTS && electionIn(end, event)) || [];
+      (chosen.length < MAX_EVENTS && electionIn(end, event)) || [];
     stretches.push({
       kind: 'event',
       from,
@@ -128,7 +165,8 @@ export function planStory(end: State, original?: Story): Story {
   }
   const skipped = skippedOf(events.at(-1));
   stretches.push({ kind: 'outcome', from: chosen.length > 0 ? time : start, until: time, skipped });
-  // The modes have just been compared.
+  // A replay in another mode gets no comparison step, because the original story has just compared
+  // the modes.
   const others = original ? [] : othersOf(end);
   if (others.length > 0) stretches.push({ kind: 'otherModes', from: time, until: time });
   return {
@@ -141,7 +179,10 @@ export function planStory(end: State, original?: Story): Story {
   };
 }
 
-/** What a worker must summarize: the end of each event's stretch, and then each other mode at the story's end. */
+/**
+ * Returns the moments that a worker must summarize: the end of each event's step, and then the end
+ * of the story in each other mode.
+ */
 export const momentsOf = ({ end, stretches, others }: Story): StoryMomentsInput => ({
   shown: end.scenario.shown,
   moments: [

@@ -1,4 +1,7 @@
-/** What stands beside the map and in the bar while a story is told. */
+/**
+ * The side column and the bottom bar that are shown while a run's story (its short captioned
+ * replay) plays.
+ */
 import { useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Phone } from '../../../app/state/state.ts';
@@ -25,7 +28,7 @@ interface Props extends Telling {
   readonly index: number;
 }
 
-/** The step whose picture is on screen. Null once the story has ended. */
+/** Returns the props for the step that the map is showing, or null once the story has ended. */
 function useStep(): Props | null {
   const { app, words } = useShell();
   const catalogues = useLazy(loadCatalogues);
@@ -34,12 +37,16 @@ function useStep(): Props | null {
   const index = useApp(({ guided }) => guided?.index) ?? 0;
   const story = telling?.story;
   const shown = useOnScreen(useMemo(() => ({ story, index }), [story, index]));
-  // A replay's steps take over at once from those of the story before it.
+  // When a replay in another mode replaces the story, use the new story's step at once instead of
+  // waiting for the map.
   const at = shown && shown.story === story ? shown.index : index;
   return wording && telling && story?.stretches[at] ? { ...telling, wording, index: at } : null;
 }
 
-/** Gives a city's map a story's plain look. Between cities, that would drop the sides' counts of replicas. */
+/**
+ * Switches a city's map to the simplified look of a story. A map of several cities is left alone,
+ * because the simplified look would hide each side's replica count.
+ */
 function useStoryMap(story: Story | undefined): void {
   const { screen, words } = useShell();
   const leaderName = words.map.leader;
@@ -80,8 +87,9 @@ function Step(props: Props) {
   );
   const phones = useApp(({ summary }) => summary.phones);
   const since = event?.at ?? from;
-  // A request belongs to the step in which it is sent, and to a later one only if its result changes there.
-  const isNews = ({ lastOperation: last }: Phone): boolean =>
+  // Show a client's request in the step in which it is sent, and in a later step only if its result
+  // changes during that step.
+  const isRelevant = ({ lastOperation: last }: Phone): boolean =>
     !!last &&
     (last.invokedAt >= since ||
       (last.outcome !== null && last.finishedAt >= since) ||
@@ -95,7 +103,10 @@ function Step(props: Props) {
         {narrated &&
           linkTerms(
             <>
-              {/* The sentences name their moment, so they need not wait for the map to reach it. */}
+              {/*
+               * The sentences state the time that they describe, so they can be shown before
+               * playback reaches that time.
+               */}
               <p className="told-headline">
                 {isLater && <span className="told-when">{text.by({ time: moment(until) })} </span>}
                 {narrated.headline}{' '}
@@ -121,7 +132,7 @@ function Step(props: Props) {
         {narrated?.note && <p>{narrated.note}</p>}
         {kind === 'event' &&
           phones
-            .filter(isNews)
+            .filter(isRelevant)
             .map((phone) => <LastAnswer key={phone.client} wording={wording} phone={phone} />)}
       </div>
     </>
@@ -139,13 +150,14 @@ function useMainAction(props: Props | null): MainAction | null {
   const { words, text } = wording;
   const { others, stretches, original } = story;
   const isEvent = stretches[index]!.kind === 'event';
-  // A step's sentences come before the map has played it, and going on would skip the moment that they tell.
+  // While an event is still playing, the button skips to the end of the step. Going to the next
+  // step would miss the moment that the sentences describe.
   if (isEvent && isPlaying) return { label: text.skip, onPress: () => player.finish() };
   if (index < stretches.length - 1)
     return {
       label: words.buttons.next,
       onPress: () => player.goTo(index + 1),
-      // A step must not be passed before it has said anything.
+      // Block Next until the step's text is ready, so that the user cannot pass the step unread.
       isResting: isEvent && !hasFailed && !measured[index - 1],
     };
   const offer = canReplay ? text.replay : text.compare;

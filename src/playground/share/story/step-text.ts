@@ -19,7 +19,10 @@ export async function loadCatalogues(language: Language) {
 
 export type Wording = Awaited<ReturnType<typeof loadCatalogues>> & { readonly words: Messages };
 
-/** The sentences of a step, and at most one figure. Its label names the requests that the figure counts. */
+/**
+ * The content of one step of a story: its sentences, and at most one figure (`answers`, `balances`
+ * or `modes`). A figure's `label` says which requests it counts.
+ */
 export interface StepText {
   readonly headline: string;
   readonly lines: readonly (string | false)[];
@@ -28,7 +31,7 @@ export interface StepText {
     readonly rows: readonly { name: string; answered: number; total: number }[];
   };
   readonly balances?: TwoBalances;
-  /** Stands below the figure. */
+  /** A sentence that is shown below the figure. */
   readonly note?: string;
   readonly modes?: {
     readonly label: string;

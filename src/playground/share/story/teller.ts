@@ -1,4 +1,11 @@
-/** Plays the story of the run on screen, while the run's worker measures the moments that it tells. */
+/**
+ * Plays the story of the run on screen, which is a short captioned replay of its main events.
+ *
+ * The story is planned from the current state and passed to the player as a script with locked
+ * input. Meanwhile the run's worker summarizes the moments that the steps describe, and each step's
+ * text appears when its summary arrives. The current step is kept in the tab's storage, so that a
+ * reload resumes there. Playing a story never changes the user's own run.
+ */
 import { createStore } from 'zustand/vanilla';
 import { isSameRun, SECOND, TaskRunner } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
@@ -16,22 +23,31 @@ import type { ReplayTasks } from '../../../worker/run/replay-runner.ts';
 import { momentsOf, planStory } from './plan.ts';
 import type { Story } from './plan.ts';
 
+/** The state of a story that is being played or measured. */
 export interface Telling {
   readonly story: Story;
-  /** As many of `momentsOf(story)` as have been measured. */
+  /**
+   * The summaries of the moments in `momentsOf(story)` that have been computed so far, in order.
+   */
   readonly measured: readonly RunSummary[];
   readonly progress: number;
   readonly hasFailed: boolean;
 }
 
-/** A step plays for this long, and then skips to the moment that it tells. */
+/**
+ * The longest simulated time for which a step plays. After that, playback jumps to the end of the
+ * step.
+ */
 const LONGEST_PLAY: Micros = 3 * SECOND;
 
 type LoadStage = NonNullable<Script['loadStage']>;
 
 /**
- * A story ends at the moment on screen, so it has to wait until that is measured. `then` is dropped if the run or the
- * player's step changes first. `outdated` is the summary of a run that has just been replaced.
+ * Pauses playback, and calls `then` once the run's summary has caught up with the playhead. A story
+ * ends at the moment on screen, so it cannot be planned before then.
+ *
+ * `then` is never called if the run or the player's step changes first. If a run has just been
+ * replaced, pass its summary as `outdated`, so that it is not mistaken for the new run's summary.
  */
 export function whenMeasured({ store }: App, then: () => void, outdated?: RunSummary): void {
   const asked = store.getState();
@@ -63,7 +79,10 @@ class Teller {
     });
   }
 
-  /** Plans the story of what is on screen. `onDone` is called once all of it can be worded. */
+  /**
+   * Plans the story of the run on screen and measures it without playing it. Calls `onDone` once
+   * the text of every step can be built.
+   */
   measure(onDone: (telling: Telling) => void): void {
     const story = planStory(this.app.store.getState());
     this.reset(story);
@@ -98,13 +117,17 @@ class Teller {
     const story = planStory(store.getState());
     actions.openPanel(null);
     store.setState({ playing: false });
-    // The browser's Back then returns to the run, at its moment.
+    // Add a history entry, so that the browser's Back button returns to the run at its current
+    // time.
     this.app.save();
     actions.pushHistoryEntry('step');
     this.tell(story, loadStage, 0);
   }
 
-  /** Goes on at the step at which a reload interrupted the story of the run on screen, if it did. */
+  /**
+   * If a reload interrupted the story of the run on screen, resumes the story at the step where it
+   * was.
+   */
   resume(loadStage: LoadStage): void {
     const { app } = this;
     if (!hasStoryPlace(app.tabStorage)) return;
@@ -118,7 +141,7 @@ class Teller {
     });
   }
 
-  /** An index beyond the story stands for its last step. */
+  /** Starts playing `story` at the step `index`. An index past the end selects the last step. */
   private tell(story: Story, loadStage: LoadStage, index: number): void {
     const { store, actions, player, tabStorage } = this.app;
     const { stretches, original } = story;
@@ -132,7 +155,8 @@ class Teller {
       loadStage,
       linkedMoment: end,
       onStateChange: (now, before) => {
-        // The first step needs no measurement, which would slow its seek in the same worker.
+        // Delay the measurements until the first step has been reached. That step needs none, and
+        // they would slow its seek, which runs in the same worker.
         if (!isMeasuring && (now.guided!.index > 0 || now.summary.time === stretches[0]!.until)) {
           isMeasuring = true;
           this.measureMoments(story);
@@ -153,7 +177,8 @@ class Teller {
     };
     this.reset(story);
     player.play(script, Math.max(0, Math.min(index, stretches.length - 1)));
-    // Slow motion would make one payment last longer than the whole story.
+    // Play at normal speed, because in slow motion a single payment would take longer than the
+    // whole story should.
     actions.setSpeed(1);
     store.setState({ sharedRun: null, notice: null });
   }
@@ -169,7 +194,8 @@ class Teller {
       until: { at: until },
       pauseMs: Infinity,
       onEnter: () => {
-        // As `start.run`, the run would be simulated from its beginning at every step.
+        // Load the run only if it is not already on screen. Setting the step's `start.run` instead
+        // would simulate the run from its beginning at every step.
         if (!isSameRun(store.getState().run, end.run)) actions.showRun(end.run, at);
         const { prefixHash } = summary;
         writeStoryPlace(tabStorage, { prefixHash, index, isReplay: !!original, ownRunId });
@@ -177,7 +203,10 @@ class Teller {
     };
   }
 
-  /** Returns to the run whose story was asked for, at the story's end. A sender's run is their own again. */
+  /**
+   * Ends the story, and returns to the original run at the time at which the story ends. If that
+   * was the user's own run, it is reopened in the playground.
+   */
   leave(): void {
     const { store, actions, player } = this.app;
     const { story } = this.store.getState()!;
@@ -192,12 +221,15 @@ class Teller {
   private tryOtherMode(story: Story, loadStage: LoadStage): void {
     const { app } = this;
     if (app.store.getState().lock === 'none') return this.replay(story, loadStage, 0);
-    // A read-only link may be compared, but not changed.
+    // A read-only link must not be changed, so compare the modes side by side instead of replaying.
     this.leave();
     compareModes(app).catch(app.actions.reportPanelLoadFailure);
   }
 
-  /** Tells the same requests and faults in the other mode. That is a visit too, so nobody's run changes. */
+  /**
+   * Plays the story of the same requests and faults in the other mode. The replay is shown
+   * temporarily, so neither the user's run nor the link's run changes.
+   */
   private replay(original: Story, loadStage: LoadStage, index: number): void {
     const { app } = this;
     const [other] = original.others;
@@ -208,7 +240,10 @@ class Teller {
     whenMeasured(app, begin, summary);
   }
 
-  /** Keys and panels can still move the playhead, or open another run. */
+  /**
+   * Keeps playback within the current step, because keys and panels can still move the playhead.
+   * Stops the story if another run or a comparison is opened.
+   */
   private keepToStory({ end, others }: Story, now: ScriptState, before: ScriptState): void {
     const { actions, player } = this.app;
     const { step, stopAt, phase } = now.guided!;

@@ -25,7 +25,8 @@ export function BugBanner() {
   const [wasBroken, setWasBroken] = useState(false);
   if (names !== '' && !wasBroken) setWasBroken(true);
   const locked = useApp((state) => state.lock !== 'none');
-  // An answer's scene or a story names its bug itself, and needs the room for its picture.
+  // Hide the banner during the guided answer to a question, and for a whiteboard run. Both name the
+  // bug themselves, and need the space for their diagram.
   const isNamed = useApp((state) => inAnswer(state) || isBoardRun(state.run));
   const disableBugs = () => {
     for (const { store, actions } of apps) {

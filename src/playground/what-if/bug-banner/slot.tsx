@@ -17,7 +17,7 @@ export function BugBannerSlot() {
     wanted ? loadBugBanner : null,
     useActions().reportPanelLoadFailure,
   );
-  // A demo that injects a bug says so itself.
+  // Hide the banner during a demo, because the demo's own text mentions any bug that it injects.
   const isInDemo = useApp(demoIdOf) !== null;
   return !isInDemo && BugBannerComponent && createElement(BugBannerComponent);
 }

@@ -9,7 +9,10 @@ import { OriginNote } from './origin-note.tsx';
 
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, index) => index + 1);
 
-/** N, and the consistency levels. The steppers under the mode set R and W as numbers. */
+/**
+ * Shows the fields for the replication factor N and for the read and write consistency levels. R
+ * and W are set as plain numbers elsewhere, with the steppers below the mode selector.
+ */
 export function QuorumFields({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const { quorumAnalysis, shownKey } = tuner.tunable;
@@ -38,7 +41,8 @@ function ReplicaCount({
   readonly max: number;
   readonly onChange: (count: number) => void;
 }) {
-  // Applied at Enter or on leaving: on the way to 12, an N of 1 would lower R and W.
+  // Apply a typed number only on Enter or blur. Otherwise typing "12" would first set N to 1, which
+  // would lower R and W.
   const [typed, setTyped] = useState<number | null>(null);
   const apply = (): void => {
     if (typed !== null) onChange(typed);
@@ -76,7 +80,8 @@ function QuorumLevelField({
   const { quorum } = useMessages().tunable;
   const { values, levels } = tuner.tunable;
   const value = values[field];
-  // TWO and THREE give way to the regional levels, because the numbers 2 and 3 mean the same.
+  // If the menu is too long, leave out TWO and THREE to make room for the regional levels. The
+  // numbers 2 and 3 mean the same.
   const offered =
     levels.length > MAX_MENU_ENTRIES
       ? levels.filter((level) => level !== 'TWO' && level !== 'THREE')

@@ -31,7 +31,10 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** True for a side of one host that the engine calls by a compass direction. As on the map, it goes by its place. */
+/**
+ * Returns true for a side that has a single host and that the engine names after a compass
+ * direction. Such a side is shown under its host's name, as it is on the map.
+ */
 const isLone = ({ name, parts }: SideAbility): boolean =>
   DIRECTIONS.includes(name) && parts.flatMap(({ hosts }) => hosts).length === 1;
 
@@ -113,7 +116,10 @@ export function allowsSplitBrain({ cuts }: QuorumAnalysis): boolean {
   return cuts.some(({ sides }) => sides.filter(pays).length > 1);
 }
 
-/** The others are switched in the Safeguards tab. */
+/**
+ * The mode's settings that the quorum tab edits. Hinted handoff and anti-entropy are switched in
+ * the Safeguards tab instead.
+ */
 export type QuorumField = Exclude<ModeField, 'dynamo.hintedHandoff' | 'dynamo.antiEntropyInterval'>;
 
 export function quorumSettingText(

@@ -1,4 +1,8 @@
-/** What the grid says of one cell, and of them all. */
+/**
+ * The text of the R and W grid, in which each cell is the user's run replayed with one pair of read
+ * and write quorum sizes. This file words each cell's result, and the conclusion for the whole
+ * grid.
+ */
 import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import { shortTime } from '../../../ui/text/format.ts';
@@ -14,14 +18,20 @@ import type { GridText } from './text/en.ts';
 const answeredIn = ({ reads, payments }: QuorumCell): number => reads.answered + payments.answered;
 const closedIn = ({ reads, payments }: QuorumCell): number => reads.closed + payments.closed;
 
-/** A host that lacks the quorum for a payment counts too, even if nobody has tried to pay there yet. */
+/**
+ * Returns true if any request went unanswered. Also returns true if a host lacks the quorum for a
+ * payment, even if no client has tried to pay there yet.
+ */
 function leavesUnanswered(cell: QuorumCell): boolean {
   const { served, overdue } = cell;
   const lacksQuorum = served !== null && served.payers.length < served.workingCount;
   return lacksQuorum || overdue > 0 || answeredIn(cell) < closedIn(cell);
 }
 
-/** True if every request of a fault was answered, and none wrongly. The conclusion counts these cells. */
+/**
+ * Returns true if the cell's run has a fault, during which every request was answered and no answer
+ * was wrong. The grid's conclusion counts such cells.
+ */
 export const hasBoth = (cell: QuorumCell): boolean =>
   cell.faults.length > 0 &&
   closedIn(cell) > 0 &&
@@ -30,14 +40,16 @@ export const hasBoth = (cell: QuorumCell): boolean =>
 
 interface CellVerdict {
   readonly grade: Grade;
-  /** Fits the cell. */
+  /** A short form of the verdict that fits inside the cell. */
   readonly label: string;
   readonly sentence: string;
 }
 
 /**
- * A cell is `good` only if everything was answered, and rightly. Quorums that may miss each other are never `good`,
- * since they have only been lucky. As everywhere, wrong answers are amber (`partial`) and refusals red (`bad`).
+ * Grades a cell and words its verdict. A cell is `good` only if every request was answered
+ * correctly and its read and write quorums overlap. Without overlap, a run that has no anomalies
+ * was only lucky. As elsewhere in the app, wrong answers are amber (`partial`) and refusals are red
+ * (`bad`).
  */
 export function verdictOf(
   { outcomes: { count, verdict: said } }: Messages,
@@ -72,7 +84,10 @@ export function verdictOf(
   return { grade: grades[kind] ?? 'none', label: labels[kind], sentence: verdicts[kind] };
 }
 
-/** Names `hosts` by their sides, if they are whole sides. */
+/**
+ * Names a set of hosts. If the set consists of whole sides of a partition, names those sides
+ * instead.
+ */
 function whoText(
   words: Messages,
   text: GridText,
@@ -92,7 +107,10 @@ function whoText(
 export const medianText = (median: number | null): string =>
   median === null ? '–' : shortTime(median);
 
-/** The label of the cells' medians. It is empty if every request was answered, on a map with real delays. */
+/**
+ * Returns the caveats for the cells' median latencies: that unanswered requests are left out, or
+ * that the map's links are artificially slowed. Returns '' if neither applies.
+ */
 export function mediansNote(
   words: Messages,
   text: GridText,
@@ -105,7 +123,10 @@ export function mediansNote(
     .join(', ');
 }
 
-/** Who reads and who pays during the fault, or how long each takes if there is none. */
+/**
+ * Describes which hosts could serve reads and payments during the fault. If there is no fault and
+ * every request was answered, gives the median latencies instead.
+ */
 export function serviceText(
   words: Messages,
   text: GridText,
@@ -127,14 +148,17 @@ export function serviceText(
   return text.service({ reads, payments });
 }
 
-/** What the figures alone leave a reader to wonder about. */
+/** Returns a remark that explains a result that may be surprising, or '' if the cell needs none. */
 export function remarkOf(text: GridText, cell: QuorumCell, { read, write }: QuorumSizes): string {
   if (hasBoth(cell)) return text.hasBoth;
   const { answered, closed } = cell.payments;
   return read > write && answered < closed ? text.readsFirst({ read }) : '';
 }
 
-/** What all the cells come to. It claims the theorem only if every cell was measured, and bears it out. */
+/**
+ * Returns the conclusion for the whole grid. It cites the CAP theorem only if every cell had
+ * requests, the run had a partition, and no cell was both available and consistent.
+ */
 export function conclusionOf(
   { conclusions: text }: GridText,
   cells: readonly QuorumCell[],

@@ -6,7 +6,10 @@ import { hasBoth, medianText } from './cell-text.ts';
 
 type Kind = 'read' | 'write';
 
-/** Without requests there is no share, and the bar is left as an outline. */
+/**
+ * Draws a bar for the share of answered requests. If there were no requests, the bar is only an
+ * outline.
+ */
 function Share({ kind, of }: { readonly kind: Kind; readonly of: Availability | undefined }) {
   return (
     <span className="quorum-share" data-kind={kind} data-unasked={!of?.closed || undefined}>
@@ -15,7 +18,10 @@ function Share({ kind, of }: { readonly kind: Kind; readonly of: Availability | 
   );
 }
 
-/** Marks the cells that answered every request rightly, and the sentence that counts them. */
+/**
+ * Draws the tick that marks the cells in which every request was answered correctly, and the
+ * sentence that counts those cells.
+ */
 export const Tick = () => (
   <span className="quorum-tick">
     <GradeMark grade="good" />
@@ -23,13 +29,17 @@ export const Tick = () => (
 );
 
 interface CellProps extends ComponentProps<'button'> {
-  /** Undefined until it is measured. */
+  /** The cell's results, or undefined while its run is still being replayed. */
   readonly cell: QuorumCell | undefined;
   readonly verdict: { readonly label: string } | undefined;
   readonly showsLatency: boolean;
 }
 
-/** It has all its elements before it is measured: inserting one into a panel restyles the page, and costs a frame. */
+/**
+ * Renders one cell of the R and W grid. All of its elements are rendered even before the results
+ * arrive, because inserting an element into a panel makes the browser restyle the page, which costs
+ * a frame.
+ */
 export function Cell({ cell, verdict, showsLatency, ...button }: CellProps) {
   return (
     <button

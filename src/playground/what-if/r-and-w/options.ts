@@ -1,4 +1,4 @@
-/** The settings of R and W that the grid offers for a run. */
+/** The pairs of read and write quorum sizes (R and W) that the grid offers for a run. */
 import { changeOf } from '../../../app/run/tunable.ts';
 import type { TunableService } from '../../../app/run/tunable.ts';
 import { tuned } from '../../../app/run/tuning.ts';
@@ -7,7 +7,10 @@ import { isSerial, majorityOf } from '../../../engine/internal.ts';
 import type { Run } from '../../../engine/internal.ts';
 import type { QuorumSizes } from '../../../ui/quorum-grid/quorum-grid.tsx';
 
-/** Every size up to five replicas, and above that the five that people choose. */
+/**
+ * Returns the quorum sizes to offer: 1, 2, a majority, N − 1 and N. With up to five replicas, these
+ * are all possible sizes.
+ */
 export function offeredSizes(replicaCount: number): number[] {
   const sizes = [1, 2, majorityOf(replicaCount), replicaCount - 1, replicaCount];
   return [...new Set(sizes)]
@@ -20,11 +23,17 @@ export const quorumChanges = (tunable: TunableService, sizes: QuorumSizes): Sett
   changeOf(tunable, 'write', sizes.write),
 ];
 
-/** The run that a press on a cell opens. */
+/**
+ * Returns `run` with the given quorum sizes. This is the run that opens when the user presses the
+ * cell for those sizes.
+ */
 export const runWith = (run: Run, tunable: TunableService, sizes: QuorumSizes): Run =>
   tuned({ run, savedTunableSettings: [] }, quorumChanges(tunable, sizes), tunable.editedMode).run;
 
-/** Null if a level is more than a number of replicas, such as SERIAL or LOCAL_QUORUM. */
+/**
+ * Returns the current R and W. Returns null if a consistency level is not just a number of
+ * replicas, as with SERIAL or LOCAL_QUORUM.
+ */
 export function sizesInForce({ quorumAnalysis, values }: TunableService): QuorumSizes | null {
   const { read, write } = quorumAnalysis;
   const isPlain =
@@ -32,9 +41,9 @@ export function sizesInForce({ quorumAnalysis, values }: TunableService): Quorum
   return isPlain ? { read: read.need, write: write.need } : null;
 }
 
-/** Every cell, those around `origin` first. */
+/** Returns every cell of the grid, sorted by its distance from `origin`. */
 export function nearestFirst(sizes: readonly number[], origin: QuorumSizes): QuorumSizes[] {
-  const place = (size: number): number => sizes.filter((one) => one < size).length;
+  const place = (size: number): number => sizes.filter((other) => other < size).length;
   const distance = ({ read, write }: QuorumSizes): number =>
     Math.hypot(place(read) - place(origin.read), place(write) - place(origin.write));
   return sizes

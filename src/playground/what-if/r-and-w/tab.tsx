@@ -46,7 +46,10 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
   rows[to[0]!]?.cells[to[1]!]?.querySelector('button')?.focus();
 }
 
-/** The panel covers the dashboard's label, which matters if only a part of the faults is counted. */
+/**
+ * Prefixes `lead` with the label of the time window if only some of the faults are counted. The
+ * dashboard shows the same label, but this panel covers it.
+ */
 const withWindow = (words: Messages, { window }: QuorumCell, lead: string): string =>
   window.partial ? `${windowLabel(words, window)}: ${lead}` : lead;
 
@@ -54,12 +57,13 @@ function useCells(tunable: TunableService, sizes: readonly number[]) {
   const run = useApp((state) => state.run);
   const isWholeRun = useApp((state) => state.showWholeRun);
   const { read, write } = tunable.quorumAnalysis;
-  // The order stays when a cell is adopted, so that nothing is measured again.
+  // Fix the order of the replays at the first render. Otherwise choosing a cell would reorder them,
+  // and every cell would be measured again.
   const [origin] = useState({ read: read.need, write: write.need });
   const order = useMemo(() => nearestFirst(sizes, origin), [sizes, origin]);
-  const runs = useMemo(() => order.map((one) => runWith(run, tunable, one)), [order, run, tunable]);
+  const runs = useMemo(() => order.map((cellSizes) => runWith(run, tunable, cellSizes)), [order, run, tunable]);
   const { rows, ...status } = useReplays('quorumCells', { runs, isWholeRun });
-  const cellAt = (at: QuorumSizes) => rows[order.findIndex((one) => isSame(one, at))];
+  const cellAt = (at: QuorumSizes) => rows[order.findIndex((cellSizes) => isSame(cellSizes, at))];
   return { cellAt, nearest: order[0]!, measured: rows.filter((row) => row !== undefined), status };
 }
 
@@ -73,7 +77,8 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
   const { cellAt, nearest, measured, status } = useCells(tunable, sizes);
   const [focused, setFocused] = useState<QuorumSizes | null>(null);
   const [hovered, setHovered] = useState<QuorumSizes | null>(null);
-  // A cell's run has one mode from its start.
+  // If the run switches its mode midway, no cell is the current one, because each cell's run uses
+  // one mode throughout.
   const hasSwitch = useApp(({ run }) => run.interventions.some(({ kind }) => kind === 'switch'));
   const current = hasSwitch ? null : sizesInForce(tunable);
   const isOffered = (at: QuorumSizes | null): at is QuorumSizes =>
@@ -84,12 +89,12 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
     const cell = cellAt(at);
     const overlaps = !standIns && quorumOverlap(at.read, at.write, replicaCount) > 0;
     const verdict = cell && verdictOf(words, text, cell, overlaps);
-    const said =
+    const description =
       cell &&
       [serviceText(words, text, scenario, cell), remarkOf(text, cell, at), verdict!.sentence]
         .filter(Boolean)
         .join(' ');
-    return { cell, verdict, name: `R\u00a0${at.read}, W\u00a0${at.write}`, said };
+    return { cell, verdict, name: `R\u00a0${at.read}, W\u00a0${at.write}`, said: description };
   };
   const detail = read(isOffered(hovered) ? hovered : tabStop);
   const count = sizes.length ** 2;
@@ -146,7 +151,10 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
           </>
         )}
       </p>
-      {/* A screen reader hears this as the cell's name. */}
+      {/*
+       * Hide this text from screen readers, which already get it as part of the cell's accessible
+       * name.
+       */}
       <p className="r-and-w-detail" aria-hidden="true">
         {detail.said && (
           <>
@@ -158,7 +166,10 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
   );
 }
 
-/** The user's own requests and faults, replayed under every R and W. */
+/**
+ * Shows a grid in which the user's own requests and faults are replayed with every read and write
+ * quorum size (R and W).
+ */
 export function QuorumGridTab() {
   const text = usePanelChunk(loadGridText);
   const tunable = useTuner()?.tunable;

@@ -8,7 +8,10 @@ import type { ReplicasText } from './text/en.ts';
 import type { LayoutOption } from './use-layouts.ts';
 import { availabilityText } from '../../../ui/wording/figures.ts';
 
-/** The dashboard's availability, with its side if only one was answered; or else why the row has no score. */
+/**
+ * Describes a replica layout's availability as the dashboard measures it, and names the side of the
+ * partition if only one side was answered. If the layout has no score, says why.
+ */
 export function outcomeOf(
   words: Messages,
   text: ReplicasText,
@@ -29,7 +32,10 @@ export function outcomeOf(
     : share;
 }
 
-/** What else differs in this row, and may explain its outcome. */
+/**
+ * Returns notes on other ways in which this layout's run differs, and which may explain its
+ * outcome: an even split, lowered quorums, or another leader.
+ */
 export function notesOf(
   words: Messages,
   text: ReplicasText,

@@ -11,7 +11,10 @@ import type { LayoutOption } from './use-layouts.ts';
 import { availabilityText } from '../../../ui/wording/figures.ts';
 import { missText } from '../../../ui/wording/miss-text.ts';
 
-/** A dot for each replica, a cross for one that is down, and a line for the cut. Sides stand in the order of their sites. */
+/**
+ * Draws a dot for each replica, a cross for a replica that is down, and a line between the sides of
+ * a partition. The sides are ordered by their sites.
+ */
 function Dots({ sides, downHosts }: LayoutRow) {
   return sides
     .toSorted((a, b) => a.id - b.id)

@@ -6,15 +6,15 @@ type InMode = { mode: string };
 type Timed = { time: string };
 type Failures = { failed: number; total: number };
 
-const does = (p: Named, one: string, many: string): string =>
-  `${p.names} ${p.isPlural ? many : one}.`;
+const does = (p: Named, singular: string, many: string): string =>
+  `${p.names} ${p.isPlural ? many : singular}.`;
 const cables = (p: Cables): string => plural(p.cableCount, 'cable is', 'cables are');
 
 export const en = {
   shared: 'Somebody shared a simulation with you.',
   show: 'Show me what happened',
   explore: 'Explore it myself',
-  /** The banner's sentence: `setting` and one of `results`. */
+  /** The banner's sentence. `setting` is one of `settings`, and `result` is one of `results`. */
   banner: (p: { setting: string; result: string }) => `${p.setting}: ${p.result}.`,
   settings: {
     partition: 'A network partition hit a shared wallet',
@@ -26,7 +26,7 @@ export const en = {
     faults: 'Several faults hit a shared wallet',
     none: 'A shared wallet without a fault',
   },
-  /** For a result that the faults caused only in part, or not at all. */
+  /** Qualifies a result that the faults caused only in part (`some`), or not at all (`none`). */
   blame: {
     some: (p: { result: string }) => `${p.result}, partly for other reasons`,
     none: (p: { result: string }) => `${p.result}, but for other reasons`,

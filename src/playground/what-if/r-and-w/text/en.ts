@@ -17,7 +17,7 @@ export const en = {
     payments: 'payments',
     overlap: (p: Count) => `below the dotted line: R + W > ${p.count}`,
   },
-  /** Each fits a cell on a phone. */
+  /** Short verdicts. Each must fit inside a grid cell on a phone. */
   labels: {
     lost: (p: Count) => `${count(p.count)} lost`,
     stale: (p: Count) => `${count(p.count)} stale`,
