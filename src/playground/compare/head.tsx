@@ -49,7 +49,8 @@ export function ComparisonHeader(props: {
     const here = app.store.getState();
     const beside = statesOf(app.comparedApps());
     const shown = [here, ...beside].map((state) => optionInForce(choices, state));
-    const option = choices.options.find((candidate) => !shown.includes(candidate)) ?? choices.options.at(-1)!;
+    const option =
+      choices.options.find((candidate) => !shown.includes(candidate)) ?? choices.options.at(-1)!;
     actions.compare([...beside, runUnder(here, choices, option)]);
   };
   const isHeadline = stepCaption === null && headline !== null;

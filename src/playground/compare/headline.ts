@@ -23,7 +23,11 @@ import { latencyNote } from '../../ui/wording/latency.ts';
 type ComparedRun = MeasuredRun & Pick<State, 'run' | 'mode' | 'seekStatus' | 'fatalError'>;
 type Words = ShellContext['words'];
 
-function paymentsClause(words: Words, { payments }: CompareMessages, run: ComparedRun): string | null {
+function paymentsClause(
+  words: Words,
+  { payments }: CompareMessages,
+  run: ComparedRun,
+): string | null {
   const result = paymentsResult(run);
   if (!result) return null;
   if (result.kind === 'overwrote') return payments.overwrote({ balance: rupees(result.balance) });
@@ -74,7 +78,10 @@ const SIGNIFICANT_SHARE_GAP = 0.15;
  * Returns one clause per run with its count of answered requests, for runs that fail in the same
  * way but not equally often. Returns null if the shares of answered requests are too close.
  */
-function countClauses({ requests }: CompareMessages, runs: readonly ComparedRun[]): string[] | null {
+function countClauses(
+  { requests }: CompareMessages,
+  runs: readonly ComparedRun[],
+): string[] | null {
   const counts = runs.map(({ summary, showWholeRun }) => {
     const { availability, down } = outcomesIn(summary, showWholeRun);
     return [availability.answered, availability.closed + down, down] as const;
@@ -115,7 +122,11 @@ const differ = (clauses: readonly (string | null)[]): clauses is string[] =>
  * Returns the notes that qualify the runs' median latencies. If all runs have the same note, it is
  * returned once. Otherwise each note is prefixed with its run's name.
  */
-function latencyNotes(words: Words, runs: readonly ComparedRun[], names: readonly string[]): string[] {
+function latencyNotes(
+  words: Words,
+  runs: readonly ComparedRun[],
+  names: readonly string[],
+): string[] {
   const notes = runs.map(({ scenario, summary, showWholeRun }) => {
     const note = latencyNote(words, scenario, outcomesIn(summary, showWholeRun));
     return note && words.latencyNotes.noted({ note });

@@ -29,7 +29,9 @@ export function NamedCuts() {
             key={i}
             path={`cuts.${i}`}
             title={cutName(words, cut.id)}
-            detail={i < SHORTCUT_COUNT ? text.byKey({ shortcutKey: String(i + 1), cables }) : cables}
+            detail={
+              i < SHORTCUT_COUNT ? text.byKey({ shortcutKey: String(i + 1), cables }) : cables
+            }
             removeFrom={(now) => removeEntity(now, 'cut', cut.id)}
           >
             <Cut index={i} cut={cut} />

@@ -173,7 +173,8 @@ function Footer({ openError }: { readonly openError: string | null }) {
       )}
       <p className="edit-state" {...ANNOUNCED}>
         {isEmpty ? strings.lacks.place : state}
-        {alsoRemoved.length > 0 && ` ${strings.wentToo({ alsoRemoved: list(alsoRemoved, words.and) })}`}
+        {alsoRemoved.length > 0 &&
+          ` ${strings.wentToo({ alsoRemoved: list(alsoRemoved, words.and) })}`}
       </p>
       {!isEmpty && messages.length > 0 && (
         <ul className="plain-list edit-wrong-list" aria-label={strings.wrong}>

@@ -87,7 +87,9 @@ function MixtureFields({ path, parts }: { readonly path: string; readonly parts:
       })}
       <AddButton
         label={text.add.part}
-        onAdd={() => set(`${path}.parts`, [...parts, { weight: 1, of: parts.at(-1)?.of ?? DEFAULT_LATENCY }])}
+        onAdd={() =>
+          set(`${path}.parts`, [...parts, { weight: 1, of: parts.at(-1)?.of ?? DEFAULT_LATENCY }])
+        }
       />
     </>
   );

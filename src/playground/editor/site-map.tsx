@@ -217,7 +217,8 @@ function SiteHandle(props: {
     const held = grip.current;
     if (!held || !event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const { x, y } = pointerIn(props.svgRef.current, event);
-    if (!held.dragged && Math.hypot(x - held.pressPoint.x, y - held.pressPoint.y) < DRAG_THRESHOLD) return;
+    if (!held.dragged && Math.hypot(x - held.pressPoint.x, y - held.pressPoint.y) < DRAG_THRESHOLD)
+      return;
     held.dragged = true;
     const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));
     moveTo(keep(x + held.pointerOffset.x, MAP.width), keep(y + held.pointerOffset.y, MAP.height));

@@ -153,8 +153,8 @@ function heldMessages({ textContext, summary }: FaultPanelContext): ActiveFault[
 export function ActiveFaults({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { text } = faultPanel.textContext;
   const actions = useActions();
-  const broken = [hostFaults, linkFaults, hostPairFaults, movedClients, heldMessages].flatMap((find) =>
-    find(faultPanel),
+  const broken = [hostFaults, linkFaults, hostPairFaults, movedClients, heldMessages].flatMap(
+    (find) => find(faultPanel),
   );
   const endFault = (intervention: UntimedIntervention) =>
     intervention.kind === 'heal'

@@ -96,7 +96,11 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
         {views.length > 1 && (
           <fieldset className="panel-views" aria-label={text.views}>
             {views.map((option, index) => (
-              <ToggleButton key={index} aria-pressed={option === view} onClick={() => chooseView(option)}>
+              <ToggleButton
+                key={index}
+                aria-pressed={option === view}
+                onClick={() => chooseView(option)}
+              >
                 {option.name?.[language]}
               </ToggleButton>
             ))}

@@ -29,7 +29,9 @@ export function useViews() {
     allViews.find(({ panels }) => panel && panels?.includes(panel)) ?? last ?? allViews[0]!;
   const tab = allTabs.find(({ views }) => views.includes(wanted))!;
   const views = tab.views.filter((candidate) => offered.includes(candidate));
-  const view = views.includes(wanted) ? wanted : (views.find((candidate) => candidate.standsIn) ?? views[0]!);
+  const view = views.includes(wanted)
+    ? wanted
+    : (views.find((candidate) => candidate.standsIn) ?? views[0]!);
   useLayoutEffect(() => {
     store.setState({ view });
     // Switch from the generic `inspect` id to the view's own panel id, because the worker sends the

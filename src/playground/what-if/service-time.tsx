@@ -32,8 +32,8 @@ export function ServiceTime() {
 type CrowdText = CityMessages['crowd'];
 
 /**
- * The number that the user set at `path`, if any. Reads the run's settings, because the scenario is stale until the run
- * is replayed.
+ * Returns the number that the user set at `path`, if any. Reads the run's settings, because the
+ * store's scenario is stale until the run has been replayed.
  */
 function chosen({ settings }: Run, path: string): number | undefined {
   const value = settings.findLast((setting) => setting.path === path)?.value;

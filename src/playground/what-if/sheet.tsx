@@ -16,7 +16,10 @@ import { SafeguardsTab } from './safeguards/tab.tsx';
 import { TunableWords } from './words.ts';
 import './sheet.css';
 
-/** The keys are panel ids, except `more`, whose own tabs have them. */
+/**
+ * The view of each tab, keyed by panel id. `more` is not a panel id: that tab has sub-tabs with
+ * their own ids.
+ */
 const TABS = {
   'r-and-w': QuorumGridTab,
   replicas: ReplicasTab,
@@ -53,7 +56,10 @@ export function WhatIf() {
   return (
     <TunableWords value={text}>
       <Panel title={words.mode.settings}>
-        {/* A compared run or a system may have no row of modes to hold its steppers. */}
+        {/*
+         * Show the steppers for R and W here, because a compared run or a modelled system may have
+         * no mode selector to show them.
+         */}
         {(isCompared || system) && isTuned(mode) && (
           <div className="mode settings-steppers">
             <ModeNumbers />

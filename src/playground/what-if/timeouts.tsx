@@ -1,4 +1,7 @@
-/** The timeouts of Raft and of the clients. They are settings of the run, so a change replays it and a link keeps them. */
+/**
+ * The settings for Raft's timeouts and the clients' timeouts. They are part of the run, so changing
+ * one replays the run, and a share link includes them.
+ */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { resolveScenario, raftTiming } from '../../engine/internal.ts';
@@ -16,7 +19,7 @@ import { useTunableWords } from './words.ts';
 import { linkTerms } from '../../ui/kit/terms.tsx';
 import './quorums/quorums.css';
 
-/** The lower ends. */
+/** The minimum election timeouts on offer. The maximum is twice the minimum. */
 const TIMEOUTS: readonly Micros[] = [150_000, 400_000, 1_000_000, 2_000_000];
 const HEARTBEATS: readonly Micros[] = [25_000, 50_000, 100_000, 250_000, 500_000];
 const DEADLINES: readonly Micros[] = [
@@ -46,7 +49,8 @@ function RaftTimeouts() {
       isVoted(currentMode(state)),
     ]),
   );
-  // The store's scenario is stale until the run is replayed.
+  // Derive the timing from the run, because the store's scenario is stale until the run has been
+  // replayed.
   const timing = useMemo(() => {
     const scenario = resolveScenario(run);
     return raftTiming(scenario.ok ? scenario.value.services[service]?.raft : undefined);
@@ -97,7 +101,9 @@ function RaftTimeouts() {
   );
 }
 
-/** For each election timeout, how long the run's latest loss of a leader lasts. */
+/**
+ * Shows, for each election timeout, how long the run's latest period without a leader would last.
+ */
 function Outages(props: { readonly ranges: readonly string[]; readonly runs: readonly Run[] }) {
   const text = useTunableWords().elections;
   const { rows } = useReplays('timeoutRows', { runs: props.runs });

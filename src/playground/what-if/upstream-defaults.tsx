@@ -38,11 +38,11 @@ export function UpstreamDefaultsSection({
           <small>{words.replays}</small>
         </p>
       )}
-      {beside.map((each) => (
+      {beside.map((comparison) => (
         <Service
-          key={each.serviceId}
+          key={comparison.serviceId}
           inspectorText={inspectorText}
-          comparison={each}
+          comparison={comparison}
           usesUpstream={on}
         />
       ))}

@@ -8,21 +8,37 @@ type RowOf<Name extends keyof ReplayTasks> =
   NonNullable<TaskResult<ReplayTasks[Name]>> extends ReplayUpdate<infer Row> ? Row : never;
 
 export interface Replays<Row> {
-  /** Has gaps until every row is measured. */
+  /** One result per replayed run. A row is undefined until it has been measured. */
   readonly rows: readonly (Row | undefined)[];
-  /** From 0 to 1. It stays at 1 while the rows merely follow a playing run. */
+  /**
+   * The progress of the measurement, from 0 to 1. It stays at 1 while the rows are only being
+   * updated to follow playback.
+   */
   readonly progress: number;
   readonly hasFailed: boolean;
 }
 
 const NOT_STARTED: Replays<never> = { rows: [], progress: 0, hasFailed: false };
 
-/** Nobody reads a table faster, and the map needs the processor. */
-const REST_MS = 700;
-/** After a longer step of the playhead, the rows on screen are no longer about this moment. */
-const JUMP = 30_000_000;
+/**
+ * The pause between updates during playback. Faster updates could not be read, and would take CPU
+ * time from the map.
+ */
+const UPDATE_PAUSE_MS = 700;
+/**
+ * If the playhead moves forward by more than this, the rows on screen count as out of date and are
+ * cleared.
+ */
+const MAX_FOLLOWED_JUMP = 30_000_000;
 
-/** Runs a task of replays up to the playhead, and follows it while the caller is mounted. */
+/**
+ * Runs the worker task `name`, which replays variants of the run up to the playhead, and returns
+ * one result row per variant.
+ *
+ * While the caller is mounted, the task is repeated whenever the playhead has moved, one task at a
+ * time. The first results appear row by row. Later results replace all rows at once. A change of
+ * `input` starts afresh.
+ */
 export function useReplays<Name extends keyof ReplayTasks>(
   name: Name,
   input: Omit<TaskInput<ReplayTasks[Name]>, 'until'>,
@@ -57,10 +73,12 @@ export function useReplays<Name extends keyof ReplayTasks>(
       const { summary, seekStatus, rewinding } = store.getState();
       const until = summary.time;
       if (isBusy || isCancelled || seekStatus !== null || rewinding || until === measuredAt) return;
-      if (measuredAt >= 0 && (until < measuredAt || until > measuredAt + JUMP)) show(NOT_STARTED);
+      if (measuredAt >= 0 && (until < measuredAt || until > measuredAt + MAX_FOLLOWED_JUMP))
+        show(NOT_STARTED);
       isBusy = true;
       measuredAt = until;
-      // While following, the rows change together, so that they are always about the same requests.
+      // Collect the new rows separately. After the first measurement they are shown only when
+      // complete, so that all rows cover the same requests.
       const rows: RowOf<Name>[] = [];
       runner.start(name, [{ ...JSON.parse(request), until }], {
         onResult(result) {
@@ -71,11 +89,12 @@ export function useReplays<Name extends keyof ReplayTasks>(
         onDone() {
           show({ progress: 1, rows });
           mayRetry = true;
-          measureAfter(store.getState().playing ? REST_MS : 0);
+          measureAfter(store.getState().playing ? UPDATE_PAUSE_MS : 0);
         },
         onError() {
           if (!mayRetry) return show({ rows: [], hasFailed: true });
-          // The run may have moved to another worker, and its old one been closed.
+          // Retry once, because the run may have moved to another worker and the old worker may
+          // have been closed.
           mayRetry = false;
           isBusy = true;
           measuredAt = -1;

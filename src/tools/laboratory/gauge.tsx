@@ -5,6 +5,10 @@ const MIDDLE = WIDTH / 2;
 /** The gauge's width, as a multiple of the tolerance band around the published value. */
 const REACH = 5;
 
+/**
+ * Draws a measured value and its confidence interval on a scale, together with the published value
+ * and its tolerance band.
+ */
 export function Gauge({
   published: { value, tolerance },
   estimate,

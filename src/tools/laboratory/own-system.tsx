@@ -11,7 +11,7 @@ import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';
 
-const USUAL: CustomQuorumSystem = { replicaCount: 3, read: 1, write: 1, disks: 'disk' };
+const DEFAULT_SYSTEM: CustomQuorumSystem = { replicaCount: 3, read: 1, write: 1, disks: 'disk' };
 
 const upTo = (most: number): readonly number[] => Array.from({ length: most }, (_, i) => i + 1);
 
@@ -21,14 +21,14 @@ export function OwnSystemPart(props: {
 }) {
   const { text, laboratory } = props;
   const { own } = text;
-  const [system, setSystem] = useState(USUAL);
+  const [system, setSystem] = useState(DEFAULT_SYSTEM);
   const progress = useStore(
     laboratory.store,
     ({ progressById }) => progressById[CUSTOM_EXPERIMENT],
   );
   // Always measure on mount, because stored results may be for other parameters.
   useEffect(() => {
-    laboratory.measure(USUAL);
+    laboratory.measure(DEFAULT_SYSTEM);
     return laboratory.stop;
   }, [laboratory]);
   const { published } = useMemo(() => customExperiment(system), [system]);

@@ -68,7 +68,7 @@ export function fitting(
   { measured }: ExperimentProgress,
 ): { readonly n: number; readonly total: number; readonly open: number } {
   const found = published.map((row, i) => (measured[i] ? fitOf(row, measured[i]) : 'open'));
-  const count = (wanted: ExperimentFit): number => found.filter((one) => one === wanted).length;
+  const count = (wanted: ExperimentFit): number => found.filter((fit) => fit === wanted).length;
   return { n: count('fits'), total: published.length, open: count('open') };
 }
 

@@ -11,7 +11,10 @@ const exactPercentText = (share: number): string => withUnit(hundredths(share), 
 const percentile = (share: number): string => `p${hundredths(share)}`;
 const exactMillisText = (ms: number): string => withUnit(String(ms), 'ms');
 
-/** The label for an experiment's row, without its quorum sizes R and W, which are shown separately. */
+/**
+ * Returns the label for an experiment's row. It omits the quorum sizes R and W, which are shown
+ * separately.
+ */
 export function subjectText(
   { subjects }: LaboratoryMessages,
   { subject }: Pick<ExperimentRow, 'subject'>,
@@ -46,8 +49,8 @@ export function subjectText(
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
 /**
- * The number of decimal places for a measured value: as many as in the paper's value (`printed`), plus one for a
- * percentage.
+ * Returns the number of decimal places for a measured value: as many as in the paper's value
+ * (`printed`), plus one for a percentage.
  */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;
@@ -78,7 +81,7 @@ export function numberText(
   return row.unit === 'versions' ? text : withUnit(text, row.unit === 'ms' ? 'ms' : '%');
 }
 
-/** Formats the confidence interval. Null if all runs gave the same value. */
+/** Formats the confidence interval. Returns null if all runs gave the same value. */
 export function rangeText(
   messages: LaboratoryMessages,
   row: Shown,

@@ -15,7 +15,10 @@ const inline = (node: ReportNode): string =>
           .replace(/^\((.*)\)$/, '$1')}]`
       : node.children.map(inline).join('');
 
-/** The width of `text` in terminal columns. Combining marks, such as most Devanagari vowel signs, take no column. */
+/**
+ * Returns the width of `text` in terminal columns. Combining marks, such as most Devanagari vowel
+ * signs, take no column.
+ */
 const widthOf = (text: string): number => text.replace(/\p{Mn}/gu, '').length;
 
 function tableLines({ children }: ReportElement): string[] {

@@ -5,7 +5,10 @@ export interface ReportElement {
   /** Attributes by their HTML names. The app's Content Security Policy forbids `style`. */
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly children: readonly ReportNode[];
-  /** If this element shows a count: the ids of the counted operations, which the UI can list. */
+  /**
+   * If this element shows a count of operations, the ids of those operations, so that the UI can
+   * list them.
+   */
   readonly countedOperations?: readonly number[];
 }
 

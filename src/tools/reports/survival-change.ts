@@ -1,4 +1,7 @@
-/** A change of layout, and what it cures, in words. */
+/**
+ * Describes a proposed change to the layout of machines, and which failures the layout would
+ * survive after that change.
+ */
 import {
   DEFAULT_GOAL,
   familiesOfGoal,
@@ -14,13 +17,17 @@ import type { SurvivalMessages } from '../test-layout/text/survival/en.ts';
 import { capitalised, findingOf, harmOf, sentences, survivesClause } from './survival.ts';
 import type { SurvivalWording } from './survival.ts';
 
+/** Formats a layout as a list such as "Mumbai 3, Delhi 2". */
 export const machineCounts = (
   layout: readonly (readonly [name: string, machines: number])[],
 ): string => layout.map(([name, machines]) => `${name}\u00a0${machines}`).join(', ');
 
 type Layout = Parameters<typeof machineCounts>[0];
 
-/** Words a change of layout as an action where one says it all, and otherwise gives the new counts. */
+/**
+ * Describes a change of layout as one action, such as adding a machine to each site. If no single
+ * action covers the change, lists the new number of machines at each site.
+ */
 export function layoutAction({ change }: SurvivalMessages, from: Layout, to: Layout): string {
   const before = new Map(from);
   const added = to
@@ -37,7 +44,10 @@ export function layoutAction({ change }: SurvivalMessages, from: Layout, to: Lay
   return isEven ? change.add({ machineCount, where: change.eachSite }) : machineCounts(to);
 }
 
-/** A change that the table `after` confirms. */
+/**
+ * Describes a recommended change and its measured effect, by comparing the survival tables from
+ * `before` and `after` the change.
+ */
 export function cureText(
   w: SurvivalWording,
   change: string,

@@ -1,4 +1,11 @@
-/** The table of what a layout survives, in words and as JSON. */
+/**
+ * Presents the survival table as text, as report elements and as JSON. The table says which
+ * failures a layout of machines survives.
+ *
+ * Each row is a family of failures, such as the loss of a machine, a site or a link. It holds the
+ * outcome of every failure of that family that was simulated, worst first. The row's three cells
+ * say whether writes continue, when they resume, and whether any are lost.
+ */
 import { majorityOf, SECOND } from '../../engine/internal.ts';
 import {
   DEFAULT_GOAL,
@@ -25,17 +32,20 @@ import type { ReportElement } from './report.ts';
 
 export interface SurvivalWording {
   readonly text: SurvivalMessages;
-  /** Names a site or a machine. */
+  /** Returns the display name of a site or a machine. */
   readonly name: (id: string) => string;
 }
 
-/** Each site's outcome. A row starts with the site's name. */
+/** A table with the outcome for each site. Each row starts with the site's name. */
 export interface SiteTable {
   readonly head: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-/** The first screen, and the report's first page. */
+/**
+ * The summary of what a layout survives. It is shown first on screen, and is the first page of the
+ * printed report.
+ */
 export interface SurvivalSummary {
   readonly wording: SurvivalWording;
   readonly headline: string;
@@ -44,7 +54,7 @@ export interface SurvivalSummary {
   readonly title: string;
   readonly goal: FailureFamily;
   readonly table: SurvivalTable;
-  /** Absent if the sites' traffic is not known. */
+  /** The outcome for each site. Absent if the sites' traffic is not known. */
   readonly bySite?: SiteTable;
 }
 
@@ -52,6 +62,7 @@ export const STATUS_MARKS = { met: '✓', missed: '✕', 'not-tested': '?' };
 const TONES = { met: 'good', missed: 'bad', 'not-tested': 'fair' };
 const NAMED_SITES_MAX = 2;
 
+/** Joins sentences with spaces, and skips any that are missing. */
 export const sentences = (...all: readonly (string | false | null | undefined)[]): string =>
   all.filter(Boolean).join(' ');
 
@@ -77,39 +88,49 @@ export const siteList = (
         joiner,
       );
 
-/** A percentage that is never rounded to none, half or all, because those decide the verdict. */
+/**
+ * Formats a share as a percentage. A value is never rounded to exactly 0%, 50% or 100%, because
+ * those thresholds decide the verdict.
+ */
 export function shareText(share: number): string {
   const rounded = Math.round(1000 * share) / 10;
   if (rounded % 50 !== 0 || rounded === 100 * share) return `${rounded}%`;
   return rounded === 0 ? '<0.1%' : rounded === 100 ? '>99.9%' : `${share > 0.5 ? '>' : '<'}50%`;
 }
 
-/** A minority's sites, with the share of the traffic by which it is excused or not. */
-function minorityOf(w: SurvivalWording, family: FailureFamily, one: FailureOutcome) {
-  const names = siteList(w, one.stoppedSites);
-  if (one.stoppedShare === null) return { names, share: '' };
+/**
+ * Names the minority of sites at which writes stop, and gives their share of the traffic. That
+ * share decides whether the failure counts as survived.
+ */
+function minorityOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutcome) {
+  const names = siteList(w, outcome.stoppedSites);
+  if (outcome.stoppedShare === null) return { names, share: '' };
   const of = family.includes('site') ? w.text.ofOtherTraffic : w.text.ofTraffic;
-  return { names, share: ` (${of({ share: shareText(one.stoppedShare) })})` };
+  return { names, share: ` (${of({ share: shareText(outcome.stoppedShare) })})` };
 }
 
-function whereOf(w: SurvivalWording, family: FailureFamily, one: FailureOutcome): string {
+function whereOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutcome): string {
   const { where } = w.text;
-  if (one.writing === 'minority') {
-    const { names, share } = minorityOf(w, family, one);
+  if (outcome.writing === 'minority') {
+    const { names, share } = minorityOf(w, family, outcome);
     return where.some({ names }) + share;
   }
-  if (one.writingSites.length === 0) return where.all;
-  const isOwn = family === 'machine' && one.stoppedSites.join() === one.failure.sites[0];
-  return isOwn ? where.own : where.some({ names: siteList(w, one.stoppedSites) });
+  if (outcome.writingSites.length === 0) return where.all;
+  const isOwn = family === 'machine' && outcome.stoppedSites.join() === outcome.failure.sites[0];
+  return isOwn ? where.own : where.some({ names: siteList(w, outcome.stoppedSites) });
 }
 
-/** Names each leader under which some failure does what the row's worst does. */
+/**
+ * If the row's worst outcome depends on which machine is the leader, adds that condition to `harm`.
+ * The condition names every leader under which a failure has the same effect.
+ */
 function withLeader(
   { text, name }: SurvivalWording,
   outcomes: SurvivalRow['outcomes'],
   harm: string,
 ) {
-  const effectOf = (one: FailureOutcome): string => String([one.writing, one.stoppedSites]);
+  const effectOf = (outcome: FailureOutcome): string =>
+    String([outcome.writing, outcome.stoppedSites]);
   const leaders = outcomes.flatMap((outcome) =>
     outcome.leader && effectOf(outcome) === effectOf(outcomes[0]!) ? name(outcome.leader) : [],
   );
@@ -119,6 +140,10 @@ function withLeader(
 
 const stopOf = ({ writing }: FailureOutcome) => (writing === 'stalls' ? writing : 'stops');
 
+/**
+ * Describes the worst harm in a row of the table, such as stopped writes. With `isLoss`, describes
+ * the row's lost writes instead.
+ */
 export function harmOf(
   w: SurvivalWording,
   { family, outcomes, layout }: SurvivalRow,
@@ -127,32 +152,42 @@ export function harmOf(
   const worst = isLoss ? outcomes.find(losesWrites)! : outcomes[0]!;
   const harm = !isLoss && stopsWrites(worst) ? stopOf(worst) : 'loses';
   const losses = outcomes.filter(({ failure }) => failure.kind === 'lost');
-  const isAlike = (one: FailureOutcome): boolean =>
-    harm === 'loses' ? losesWrites(one) : one.writing === harm && one.writingSites.length === 0;
+  const isAlike = (outcome: FailureOutcome): boolean =>
+    harm === 'loses'
+      ? losesWrites(outcome)
+      : outcome.writing === harm && outcome.writingSites.length === 0;
   const cause =
     losses.length > 1 && losses.every(isAlike) && (harm === 'loses' || worst.writing === harm)
       ? w.text.causes.anySite
       : family === 'link' && !worst.failure.fibre && layout.length > 2
         ? w.text.causes.partial
         : w.text.causes[family](namesIn(w, worst.failure));
-  const said = w.text.harms[harm]({ cause, where: whereOf(w, family, worst) });
-  return isLoss ? said : withLeader(w, family.includes('site') ? [worst] : outcomes, said);
+  const description = w.text.harms[harm]({ cause, where: whereOf(w, family, worst) });
+  return isLoss
+    ? description
+    : withLeader(w, family.includes('site') ? [worst] : outcomes, description);
 }
 
-/** "it survives …", for those of `families` that it does. Empty if there are none. */
+/**
+ * Returns a clause such as "it survives …", which lists those of the failure `families` that the
+ * layout survives. Returns '' if it survives none of them.
+ */
 export function survivesClause(
   { text }: SurvivalWording,
   rows: SurvivalTable,
   families: readonly FailureFamily[],
 ): string {
-  const met = [...new Set(families)].filter((one) => familyStatusOf(rows, one) === 'met');
-  const isImplied = (one: FailureFamily): boolean =>
-    met.includes('site-and-machine') && (one === 'machine' || one === 'site');
-  const named = met.filter((one) => !isImplied(one)).map((one) => text.survived[one]);
+  const met = [...new Set(families)].filter((family) => familyStatusOf(rows, family) === 'met');
+  const isImplied = (family: FailureFamily): boolean =>
+    met.includes('site-and-machine') && (family === 'machine' || family === 'site');
+  const named = met.filter((family) => !isImplied(family)).map((family) => text.survived[family]);
   return named.length > 0 ? text.survives({ what: list(named, text.or) }) : '';
 }
 
-/** What the table says in one clause: what is survived, and the miss that matters most. */
+/**
+ * Summarizes the table. `whole` is a clause with what the layout survives and its most important
+ * failure, `bad` is the failure alone, and `why` explains the result.
+ */
 export function findingOf(w: SurvivalWording, rows: SurvivalTable, goal = DEFAULT_GOAL) {
   const { text } = w;
   const miss = firstMissOf(rows, goal);
@@ -173,7 +208,10 @@ export function findingOf(w: SurvivalWording, rows: SurvivalTable, goal = DEFAUL
   };
 }
 
-/** Who judged the layout, and what its worst miss lacked. */
+/**
+ * Explains the result: which sites had clients, unless all did, and which quorum or leader was
+ * missing in the worst failure.
+ */
 function whyOf({ text, name }: SurvivalWording, row?: SurvivalRow, miss?: SurvivalRow): string {
   const { layout = [], clientSites = [], levels = [] } = row ?? {};
   const { quorum } = miss?.outcomes[0] ?? {};
@@ -195,17 +233,26 @@ function whyOf({ text, name }: SurvivalWording, row?: SurvivalRow, miss?: Surviv
 
 export const JAVA_DRIVER = 'datastax-java-driver';
 
-/** Lets the driver ask every machine of another site, as a probe does. */
+/**
+ * Returns the setting that lets Cassandra's Java driver fail over to every machine of another site,
+ * as the simulated clients do.
+ */
 export const remoteNodesSetting = (machines: number): string =>
   `advanced.load-balancing-policy.dc-failover.max-nodes-per-remote-dc = ${machines}`;
 
-/** How far clients must fail over for a row in which writing goes on. */
+/**
+ * Returns whether clients must fail over to another site or to another machine for writes to
+ * continue. Returns undefined if they need not, or if writes stop anyway.
+ */
 export const failoverOf = ({ outcomes }: SurvivalRow) =>
   (['site', 'machine'] as const).find(
     (to) => !outcomes.some(stopsWrites) && outcomes.some(({ failover }) => failover === to),
   );
 
-/** The timeouts and the client's settings on which the table rests. Empty until a row is measured. */
+/**
+ * Describes the timeouts and the client settings that the table's results assume. Returns '' until
+ * a row has been measured.
+ */
 export function timeoutsText(text: SurvivalMessages, rows: SurvivalTable): string {
   const [row] = rows;
   const timeouts = (['client', 'election', 'detector'] as const).flatMap((name) =>
@@ -224,9 +271,9 @@ export function timeoutsText(text: SurvivalMessages, rows: SurvivalTable): strin
 interface Cell {
   readonly text: string;
   readonly tone?: string;
-  /** What the verdict rests on. */
+  /** The assumptions on which the cell's verdict depends. */
   readonly notes?: readonly string[];
-  /** The case that shows it. */
+  /** The simulated failure that demonstrates the verdict. */
   readonly shown?: FailureOutcome | undefined;
 }
 
@@ -285,9 +332,10 @@ function lostCell({ lost }: SurvivalMessages, row: SurvivalRow): Cell {
     .filter(({ failure }) => failure.kind !== 'cut-off-and-lost')
     .sort((a, b) => b.lossWindow - a.lossWindow);
   const cutFirst = losing.find(({ failure }) => failure.kind === 'cut-off-and-lost');
-  // Writes that were lost in another way, such as a split brain, are not bounded by the replication lag.
+  // Treat writes that were lost for another reason, such as a split brain, separately. Their number
+  // is not bounded by the replication lag.
   const [other] = losing
-    .filter((one) => one.lostWrites > one.destroyedWrites)
+    .filter((outcome) => outcome.lostWrites > outcome.destroyedWrites)
     .sort((a, b) => b.lostWrites - a.lostWrites);
   const cell = (text: string, shown?: FailureOutcome) => ({
     ...judged(survivalStatusOf(row, losesWrites), text),
@@ -305,9 +353,11 @@ function lostCell({ lost }: SurvivalMessages, row: SurvivalRow): Cell {
 export const failureText = (w: SurvivalWording, { failure }: FailureOutcome): string =>
   w.text.failures[failure.fibre ? 'cable' : failure.kind](namesIn(w, failure));
 
-/** One case by itself: when it strikes, and the writes that it loses. */
-export const caseText = (w: SurvivalWording, one: FailureOutcome): string =>
-  `${moment(one.replay.at)}: ${failureText(w, one)} · ${w.text.heads[2]}: ${one.lostWrites}`;
+/**
+ * Describes a single simulated failure: when it happens, what fails, and how many writes are lost.
+ */
+export const caseText = (w: SurvivalWording, outcome: FailureOutcome): string =>
+  `${moment(outcome.replay.at)}: ${failureText(w, outcome)} · ${w.text.heads[2]}: ${outcome.lostWrites}`;
 
 export function rowText(w: SurvivalWording, row: SurvivalRow) {
   const { text } = w;

@@ -79,7 +79,9 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
     const old = cutSides(before, was);
     if (old.length > 1 && !was.groups.every((group) => group.sites ?? isSide(group, old)))
       return cut;
-    const groups = haveSameMembers(was.fibres, cut.fibres) ? carryOverNames(cut.groups, sides) : validGroups;
+    const groups = haveSameMembers(was.fibres, cut.fibres)
+      ? carryOverNames(cut.groups, sides)
+      : validGroups;
     return { ...cut, groups };
   });
   return cuts.every((cut, i) => cut === after.cuts[i]) ? after : { ...after, cuts };

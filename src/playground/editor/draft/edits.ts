@@ -55,7 +55,9 @@ export function removeEntity(draft: Scenario, what: EntityKind, gone: string): S
   const list = LISTS[what];
   const items = draft[list].filter(({ id }) => id !== gone);
   const updated = keepPrefixTargets(draft, list, gone, null);
-  const next = updateReferences({ ...updated, [list]: items }, what, (id) => (id === gone ? null : id));
+  const next = updateReferences({ ...updated, [list]: items }, what, (id) =>
+    id === gone ? null : id,
+  );
   return what === 'host' ? fitStrategiesToHosts(draft, next) : next;
 }
 
@@ -83,7 +85,10 @@ function updateSiteReferences(draft: Scenario, rename: Rename): Scenario {
     const site = rename(item.site);
     return site === null ? [] : [{ ...item, site }];
   };
-  const removedIds = <T extends { id: string }>(before: readonly T[], after: readonly T[]): string[] =>
+  const removedIds = <T extends { id: string }>(
+    before: readonly T[],
+    after: readonly T[],
+  ): string[] =>
     before.filter(({ id }) => !after.some((item) => item.id === id)).map(({ id }) => id);
   const fibres = draft.fibres.flatMap((fibre) => {
     const a = rename(fibre.a);
@@ -138,7 +143,10 @@ function updateFibreReferences(draft: Scenario, rename: Rename): Scenario {
  * Renames or removes links in `item.fibres`, keeping `item.where` in step. Returns `[item]` as updated, or [] if no
  * link is left.
  */
-function renameFibresIn<T extends { fibres: string[]; where?: number[] }>(item: T, rename: Rename): T[] {
+function renameFibresIn<T extends { fibres: string[]; where?: number[] }>(
+  item: T,
+  rename: Rename,
+): T[] {
   const left = item.fibres.flatMap((id, index) => {
     const fibre = rename(id);
     return fibre === null ? [] : [{ fibre, where: item.where?.[index] ?? 500 }];

@@ -24,7 +24,9 @@ function freeSpot(draft: Scenario): Place {
 
 /** Creates a custom site. Its name is a single letter, which needs no translation. */
 export function ownPlace(draft: Scenario, at = freeSpot(draft)): Site {
-  const letter = LETTERS.find((candidate) => !draft.sites.some(({ id }) => readAlike(id, candidate)));
+  const letter = LETTERS.find(
+    (candidate) => !draft.sites.some(({ id }) => readAlike(id, candidate)),
+  );
   return { id: letter ?? freshId(draft.sites, 'place'), ...at };
 }
 

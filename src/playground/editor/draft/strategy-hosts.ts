@@ -13,10 +13,11 @@ function hostsUnder(draft: Scenario, all: readonly Setting[], service: string): 
 /** True if the setting path points into a policy or policy rule that the edit removed. */
 function isInLostRule(before: Scenario, after: Scenario, path: string): boolean {
   const [, id = '', field, , ruleId] = path.split('.');
-  const [was, now] = [before, after].map(({ services }) => services[id]?.policy);
+  const was = before.services[id]?.policy;
+  const now = after.services[id]?.policy;
   if (field !== 'policy' || !was) return false;
-  const [had, has] = [was, now].map((policy) => policy?.rules.some((candidate) => candidate.id === ruleId));
-  return !now || (had === true && !has);
+  const hasRule = ({ rules }: typeof was): boolean => rules.some((rule) => rule.id === ruleId);
+  return !now || (hasRule(was) && !hasRule(now));
 }
 
 /**

@@ -9,7 +9,9 @@ import type { Intervention, KeySettings, Scenario, FlowTable } from '../../../en
  * address (`bank:customer`), or if the services pass it to each other in calls.
  */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
-  const holders = Object.keys(services).filter((serviceId) => Object.hasOwn(services[serviceId]!.initial, key));
+  const holders = Object.keys(services).filter((serviceId) =>
+    Object.hasOwn(services[serviceId]!.initial, key),
+  );
   const isPassedOn = holders
     .flatMap((serviceId) => Object.entries(services[serviceId]!.keys ?? {}))
     .flatMap(([prefix, { flow }]) =>
@@ -62,7 +64,9 @@ export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario 
   const mapValues = <T>(all: Readonly<Record<string, T>>, change: (value: T) => T) =>
     Object.fromEntries(Object.entries(all).map(([id, value]) => [id, change(value)]));
   const inGroup = (group: KeySettings): KeySettings =>
-    group.flow ? { ...group, flow: { ...group.flow, calls: mapValues(group.flow.calls, now) } } : group;
+    group.flow
+      ? { ...group, flow: { ...group.flow, calls: mapValues(group.flow.calls, now) } }
+      : group;
   const services = mapValues(draft.services, (settings) =>
     settings.keys ? { ...settings, keys: mapValues(settings.keys, inGroup) } : settings,
   );

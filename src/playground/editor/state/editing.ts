@@ -74,7 +74,10 @@ export const editorProblems = ({ draft, invalidNames }: DraftRevision): readonly
   ...invalidNames.flatMap((stray) => invalidNameProblem(draft, stray) ?? []),
 ];
 
-const revisionOf = ({ draft, invalidNames }: DraftRevision): DraftRevision => ({ draft, invalidNames });
+const revisionOf = ({ draft, invalidNames }: DraftRevision): DraftRevision => ({
+  draft,
+  invalidNames,
+});
 
 const syncReferences = (before: Scenario, after: Scenario): Scenario =>
   syncStrategyPaths(before, syncCutSides(before, syncDefaults(before, after)));
@@ -104,7 +107,9 @@ const withRevision = (
 function commit(now: Editing, field: string | null, page: DraftRevision): Editing {
   if (page.draft === now.draft && page.invalidNames === now.invalidNames) return now;
   const isSameEdit = field !== null && field === now.activeField;
-  const undoStack = isSameEdit ? now.undoStack : [...now.undoStack, revisionOf(now)].slice(-UNDO_MAX);
+  const undoStack = isSameEdit
+    ? now.undoStack
+    : [...now.undoStack, revisionOf(now)].slice(-UNDO_MAX);
   return { ...withRevision(now, page, field), undoStack, redoStack: [] };
 }
 
@@ -216,7 +221,8 @@ function createEditor(app: App, running: Scenario): Editor {
 }
 
 const editors = new WeakMap<App, Editor>();
-const isSameScenario = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSameScenario = (a: Scenario, b: Scenario): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
 
 /**
  * Opens a saved topology or system in the editor. Returns false if the item's text cannot be parsed
@@ -251,7 +257,8 @@ export function editorOf(app: App): Editor {
   const id = editor.document().id();
   const item = app.work.list().find((candidate) => candidate.id === id);
   const isUsualMap = isPlayground(run) && replicasSettingOf(run) === undefined;
-  if (draft !== lastRunDraft || isSameScenario(draft, running) || (item && isUsualMap)) return editor;
+  if (draft !== lastRunDraft || isSameScenario(draft, running) || (item && isUsualMap))
+    return editor;
   const isSameItem = item && isRunOf(run, unfinishedDraft(item.text));
   editor.replace(running, isSameItem ? editor.document() : undefined);
   markUnedited();

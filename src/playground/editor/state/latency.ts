@@ -12,7 +12,8 @@ export const LATENCY_KINDS = [
 /** Fallback minimum and median, in microseconds, for a latency with invalid parameters. */
 const FALLBACK = { least: 15_000, median: 16_000 };
 
-const clampDelay = (micros: number): Micros => Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
+const clampDelay = (micros: number): Micros =>
+  Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
 
 /** Factors that convert a median to an exponential's mean, or to a Pareto's scale (alpha = 3). */
 const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };

@@ -45,7 +45,9 @@ export function stillUnfolded(
     const before: readonly object[] = draft[list];
     const after: readonly object[] = next[list];
     if (before.length === after.length) return true;
-    const moved = before.findIndex((entry, i) => !after[i] || identity(entry) !== identity(after[i]));
+    const moved = before.findIndex(
+      (entry, i) => !after[i] || identity(entry) !== identity(after[i]),
+    );
     return moved < 0 || Number(item) < moved;
   };
   const left = [...unfolded].filter(keepsIndex);

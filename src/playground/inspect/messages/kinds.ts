@@ -111,7 +111,8 @@ export function concerns(
 ): boolean {
   const { event: note, slot, all } = line;
   if (slot >= 0) return places.hostOfSlot(slot) === host;
-  if (isMultiReplicaEvent(line)) return all.some((replicaSlot) => places.hostOfSlot(replicaSlot) === host);
+  if (isMultiReplicaEvent(line))
+    return all.some((replicaSlot) => places.hostOfSlot(replicaSlot) === host);
   if (note.kind !== 'cut' && note.kind !== 'healed' && note.kind !== 'died') {
     return true;
   }

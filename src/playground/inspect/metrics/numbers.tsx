@@ -20,7 +20,8 @@ export interface MetricsSectionProps {
   readonly summary: RunSummary;
 }
 
-const latencyOf = (operation: OperationRecord): number => operation.finishedAt - operation.invokedAt;
+const latencyOf = (operation: OperationRecord): number =>
+  operation.finishedAt - operation.invokedAt;
 
 /**
  * Shows the table of latencies. Clicking a value lists the operations that took at least that long.
@@ -66,7 +67,12 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
             id: kind,
             cells: [
               metricsText[NAMES[kind]],
-              <OperationsLink key="many" count={n} ids={() => idsSlowerThan(kind, 0)} fallback={count(0)}>
+              <OperationsLink
+                key="many"
+                count={n}
+                ids={() => idsSlowerThan(kind, 0)}
+                fallback={count(0)}
+              >
                 {count(n)}
               </OperationsLink>,
               cell(kind, p50),

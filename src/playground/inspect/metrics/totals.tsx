@@ -26,7 +26,12 @@ export function Totals() {
   const { answered, count } = words.outcomes;
   const { sides, availability, latency, later } = outcomes;
   const total = (filter: RequestFilter, label: string) => (
-    <button key={label} type="button" title={text.showRequests} onClick={() => openRequests(filter)}>
+    <button
+      key={label}
+      type="button"
+      title={text.showRequests}
+      onClick={() => openRequests(filter)}
+    >
       {label}
     </button>
   );

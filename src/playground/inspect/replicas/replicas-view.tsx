@@ -126,7 +126,9 @@ function Parts({
 }) {
   const { inspection } = replica;
   const { inspector } = inspectorContext.textContext.inspectorText;
-  const running = inspectorContext.inspection.replicas.find((candidate) => candidate.inspection)?.inspection;
+  const running = inspectorContext.inspection.replicas.find(
+    (candidate) => candidate.inspection,
+  )?.inspection;
   const OnScreen = running && PROTOCOL_UI[running.protocol];
   return (
     <>

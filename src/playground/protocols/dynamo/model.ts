@@ -60,7 +60,10 @@ function dynamoFeatures(
  * Lists the features that are simulated for Dynamo with Paxos, which uses ballots as timestamps.
  * Read repair is listed only if reads do not go through Paxos.
  */
-function paxosFeatures({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
+function paxosFeatures(
+  { modelCard, paxos }: InsideMessages,
+  config: DynamoConfig,
+): SimulatedFeatures {
   const { follows: reference, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;
   const { hintedHandoff, readRepair } = config;

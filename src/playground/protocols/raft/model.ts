@@ -60,7 +60,8 @@ function raftFacts(card: InsideMessages['modelCard'], config: RaftConfig): Fact[
 }
 
 export const raftModel: Omit<ProtocolUi, 'Inspector'> = {
-  simulatedFeatures: ({ modelCard }, { config }) => raftFeatures(modelCard.raft, config as RaftConfig),
+  simulatedFeatures: ({ modelCard }, { config }) =>
+    raftFeatures(modelCard.raft, config as RaftConfig),
   facts: ({ modelCard }, { config }) => raftFacts(modelCard, config as RaftConfig),
   describeDefaults: ({ asShipped: { values } }, { model }, whose) => {
     const {

@@ -36,7 +36,8 @@ function useSaving() {
       .then((content) => {
         if (content instanceof File) saveFile(content.name, content);
         else if (content instanceof Blob) saveFile(`${scenario.name}-${end}`, content);
-        else content.forEach((blob, i) => saveFile(`${scenario.name}-system-${i + 1}-${end}`, blob));
+        else
+          content.forEach((blob, i) => saveFile(`${scenario.name}-system-${i + 1}-${end}`, blob));
       })
       .catch((error) => setFailed(error === TOO_LARGE ? 'tooLarge' : 'failed'));
   };

@@ -36,7 +36,8 @@ const isRepair = ({ kind }: Intervention): boolean =>
  * a `set` intervention.
  */
 const belongTogether = (previous: Intervention, next: Intervention): boolean =>
-  next.at === previous.at || (next.at - previous.at < GROUPING_GAP && isRepair(previous) === isRepair(next));
+  next.at === previous.at ||
+  (next.at - previous.at < GROUPING_GAP && isRepair(previous) === isRepair(next));
 
 export function eventsOf(
   interventions: readonly Intervention[],
@@ -101,7 +102,9 @@ export function weightiest(
 ) {
   const weighed = events.map((event, index) => {
     const before = severityDuring(summary, events[index - 1]?.at ?? 0, event.at - 1);
-    const changes = severityDuring(summary, event.at, event.until).map((now, at) => now - before[at]!);
+    const changes = severityDuring(summary, event.at, event.until).map(
+      (now, at) => now - before[at]!,
+    );
     const own = Math.max(...event.actions.map(({ kind }) => BASE_SCORES[kind] ?? 0));
     // A change for the worse counts four times as much as an improvement, because it explains the
     // outcome.
@@ -124,7 +127,8 @@ export function weightiest(
     // Divide the harm among overlapping faults, in proportion to how much each one raised the rates
     // of failures and anomalies.
     const total = [...blamed].reduce((sum, { worsening }) => sum + worsening, 0);
-    for (const entry of blamed) entry.harm += HARM_WEIGHTS[kind] * requests * (entry.worsening / total);
+    for (const entry of blamed)
+      entry.harm += HARM_WEIGHTS[kind] * requests * (entry.worsening / total);
   }
   const chosen = weighed
     .toSorted((a, b) => Math.round(b.harm) - Math.round(a.harm) || b.change - a.change)

@@ -70,7 +70,8 @@ export function faultsOf(state: State): Fault[] {
   return [...partitions, ...spans.filter(({ since }) => since <= summary.time)];
 }
 
-const firstNonEmpty = (...choices: Fault[][]): Fault[] => choices.find(({ length }) => length > 0) ?? [];
+const firstNonEmpty = (...choices: Fault[][]): Fault[] =>
+  choices.find(({ length }) => length > 0) ?? [];
 
 export function harmsOf(state: State): Harm[] {
   const { series, violations, lostWrites, operations } = state.summary;
@@ -84,7 +85,8 @@ export function harmsOf(state: State): Harm[] {
     // still pending.
     const around = (kinds: readonly WindowFault[], from: Micros) =>
       firstNonEmpty(during(kinds, from, at), during(kinds, from, at + NOTICED));
-    const atWorking = () => firstNonEmpty(around(FAILING, at - NOTICED), around(['cut', 'skew'], at));
+    const atWorking = () =>
+      firstNonEmpty(around(FAILING, at - NOTICED), around(['cut', 'skew'], at));
     const atDown = () => around(['crash', 'pause'], at);
     return (
       [

@@ -54,9 +54,7 @@ export const actorsOf = ({ run, summary }: State): string[] =>
     .filter((client) =>
       run.interventions.some(
         (action) =>
-          action.kind === 'invoke' &&
-          action.client === client &&
-          action.at <= summary.time,
+          action.kind === 'invoke' && action.client === client && action.at <= summary.time,
       ),
     );
 
@@ -122,7 +120,8 @@ function actionText(wording: Wording, end: State, actions: readonly Intervention
   const { words, faults, text } = wording;
   const action = actions.at(-1)!;
   const hosts = [...new Set(actions.flatMap((other) => ('host' in other ? other.host : [])))];
-  const cableCount = new Set(actions.flatMap((other) => ('fibres' in other ? other.fibres : []))).size;
+  const cableCount = new Set(actions.flatMap((other) => ('fibres' in other ? other.fibres : [])))
+    .size;
   const { kind } = action;
   if (kind === 'cut' || kind === 'heal') return text.events[kind]({ cableCount });
   if (kind === 'crash' || kind === 'pause' || kind === 'restart' || kind === 'resume')

@@ -15,13 +15,13 @@ import { provided } from '../../../ui/kit/registry.ts';
 import { Tool } from '../../../ui/bar/bar.tsx';
 import { hasStory } from '../has-story.ts';
 import { captioned } from './narration.ts';
-import * as stage from './stage.tsx';
+import { StoryBar, StoryColumn } from './stage.tsx';
 import { bannerText } from './banner.ts';
 import { tellerOf, whenMeasured } from './teller.ts';
 import type { Telling } from './teller.ts';
 import { loadCatalogues } from './step-text.ts';
 
-const loadStage = () => Promise.resolve(stage);
+const loadStage = () => Promise.resolve({ Column: StoryColumn, Bar: StoryBar });
 
 const playStory = (app: App): void =>
   whenMeasured(app, () =>

@@ -87,8 +87,11 @@ function electionIn({ summary, run }: State, { at, until, actions }: StoryEvent)
   const { endedAt, duration = 0 } = summary.leaderless ?? {};
   const last = actions.at(-1)!;
   if (!endedAt || !isPlayground(run) || !/crash|pause/.test(last.kind)) return null;
-  const isCause = Math.abs(endedAt - duration - at) < LEAD_IN && last.at + AFTER_LEADER_LOSS < endedAt;
-  return isCause && endedAt + AFTER_ELECTION <= until ? [last.at + AFTER_LEADER_LOSS, endedAt + AFTER_ELECTION] : null;
+  const isCause =
+    Math.abs(endedAt - duration - at) < LEAD_IN && last.at + AFTER_LEADER_LOSS < endedAt;
+  return isCause && endedAt + AFTER_ELECTION <= until
+    ? [last.at + AFTER_LEADER_LOSS, endedAt + AFTER_ELECTION]
+    : null;
 }
 
 /**
@@ -139,7 +142,9 @@ export function planStory(end: State, original?: Story): Story {
   // Leave out the leadership transfers that a replay inserts so that a fault hits the leader. The
   // user did not make them.
   const interventions = playedInterventions(scenario, playedRunOf(end)).filter(
-    (intervention) => intervention.kind !== 'transfer' || !resolution?.transfers.some(({ at }) => at === intervention.at),
+    (intervention) =>
+      intervention.kind !== 'transfer' ||
+      !resolution?.transfers.some(({ at }) => at === intervention.at),
   );
   const events = eventsOf(interventions, summary);
   const chosen = weightiest(events, summary, harmsOf(end), MAX_EVENTS);

@@ -167,7 +167,7 @@ function useMainAction(props: Props | null): MainAction | null {
   return { label, onPress: () => player.press() };
 }
 
-export function Column() {
+export function StoryColumn() {
   const { app } = useShell();
   const props = useStep();
   const main = useMainAction(props);
@@ -196,7 +196,7 @@ export function Column() {
   );
 }
 
-export function Bar() {
+export function StoryBar() {
   const { player } = useShell().app;
   const props = useStep();
   const place = props && {

@@ -61,10 +61,49 @@ function useCells(tunable: TunableService, sizes: readonly number[]) {
   // and every cell would be measured again.
   const [origin] = useState({ read: read.need, write: write.need });
   const order = useMemo(() => nearestFirst(sizes, origin), [sizes, origin]);
-  const runs = useMemo(() => order.map((cellSizes) => runWith(run, tunable, cellSizes)), [order, run, tunable]);
+  const runs = useMemo(
+    () => order.map((cellSizes) => runWith(run, tunable, cellSizes)),
+    [order, run, tunable],
+  );
   const { rows, ...status } = useReplays('quorumCells', { runs, isWholeRun });
   const cellAt = (at: QuorumSizes) => rows[order.findIndex((cellSizes) => isSame(cellSizes, at))];
   return { cellAt, nearest: order[0]!, measured: rows.filter((row) => row !== undefined), status };
+}
+
+function Legend({
+  text,
+  replicaCount,
+}: {
+  readonly text: GridText;
+  readonly replicaCount: number;
+}) {
+  return (
+    <p className="r-and-w-legend">
+      <span data-kind="read">{text.legend.reads}</span>
+      <span data-kind="write">{text.legend.payments}</span>
+      <span>{text.legend.overlap({ count: replicaCount })}</span>
+    </p>
+  );
+}
+
+function Conclusion(props: {
+  /** False until every cell has been measured. */
+  readonly conclusion: readonly [headline: string, line: string] | false;
+  readonly hasTick: boolean;
+}) {
+  const { conclusion, hasTick } = props;
+  return (
+    <p className="r-and-w-conclusion">
+      {conclusion && (
+        <>
+          <b>
+            {hasTick && <Tick />} {conclusion[0]}
+          </b>{' '}
+          {conclusion[1]}
+        </>
+      )}
+    </p>
+  );
 }
 
 function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: TunableService }) {
@@ -94,7 +133,7 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
       [serviceText(words, text, scenario, cell), remarkOf(text, cell, at), verdict!.sentence]
         .filter(Boolean)
         .join(' ');
-    return { cell, verdict, name: `R\u00a0${at.read}, W\u00a0${at.write}`, said: description };
+    return { cell, verdict, name: `R\u00a0${at.read}, W\u00a0${at.write}`, description };
   };
   const detail = read(isOffered(hovered) ? hovered : tabStop);
   const count = sizes.length ** 2;
@@ -115,14 +154,14 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
         onKeyDown={moveFocus}
         onPointerLeave={() => setHovered(null)}
         renderCell={(at) => {
-          const { cell, verdict, name, said } = read(at);
+          const { cell, verdict, name, description } = read(at);
           const isCurrent = isSame(at, current);
           const content = (
             <Cell
               cell={cell}
               verdict={verdict}
               showsLatency={showsLatency}
-              aria-label={said ? `${name}: ${verdict!.label}. ${said}` : name}
+              aria-label={description ? `${name}: ${verdict!.label}. ${description}` : name}
               aria-pressed={isCurrent}
               tabIndex={isSame(at, tabStop) ? 0 : -1}
               onFocus={() => setFocused(at)}
@@ -136,29 +175,16 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
           return { grade: verdict?.grade ?? 'none', isCurrent, content };
         }}
       />
-      <p className="r-and-w-legend">
-        <span data-kind="read">{text.legend.reads}</span>
-        <span data-kind="write">{text.legend.payments}</span>
-        <span>{text.legend.overlap({ count: replicaCount })}</span>
-      </p>
-      <p className="r-and-w-conclusion">
-        {conclusion && (
-          <>
-            <b>
-              {measured.some(hasBoth) && <Tick />} {conclusion[0]}
-            </b>{' '}
-            {conclusion[1]}
-          </>
-        )}
-      </p>
+      <Legend text={text} replicaCount={replicaCount} />
+      <Conclusion conclusion={conclusion} hasTick={measured.some(hasBoth)} />
       {/*
        * Hide this text from screen readers, which already get it as part of the cell's accessible
        * name.
        */}
       <p className="r-and-w-detail" aria-hidden="true">
-        {detail.said && (
+        {detail.description && (
           <>
-            <b>{detail.name}.</b> {detail.said}
+            <b>{detail.name}.</b> {detail.description}
           </>
         )}
       </p>

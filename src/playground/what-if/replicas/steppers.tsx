@@ -1,4 +1,7 @@
-/** A stepper for each place: beside it on the map if all of them fit there, and otherwise in the tab. */
+/**
+ * The − and + buttons that change the number of replicas at each site. They are shown on the map,
+ * beside their sites, if all of them fit there. Otherwise they are listed in the Replicas tab.
+ */
 import { useEffect, useState } from 'react';
 import type { CSSProperties } from 'react';
 import {
@@ -54,7 +57,8 @@ function Stepper({
     );
   };
   return (
-    // A press here must not begin a cut on the map below.
+    // Stop the event, so that a press on the stepper does not start cutting links on the map below
+    // it.
     <span
       className="layout-stepper"
       style={style}

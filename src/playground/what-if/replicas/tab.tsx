@@ -15,7 +15,10 @@ import { captionText } from '../../../ui/wording/run-caption.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import './replicas.css';
 
-/** The caption that this panel covers. It says why the chosen row fares as it does. */
+/**
+ * Repeats the run's caption, which this panel covers. The caption explains the result of the
+ * current layout.
+ */
 function Headline() {
   const { words } = useShell();
   const { main, secondLine } = useApp(useShallow((state) => captionText(words, state)));
@@ -26,7 +29,10 @@ function Headline() {
   );
 }
 
-/** The user's own requests and faults, replayed on other layouts. */
+/**
+ * Shows the results of replaying the user's own requests and faults with other numbers and
+ * placements of replicas.
+ */
 export function ReplicasTab() {
   const text = usePanelChunk(loadReplicasText);
   const {
@@ -41,7 +47,9 @@ export function ReplicasTab() {
   const hasPairFault = current?.run.interventions.some((intervention) => 'pairs' in intervention);
   const { rows, ...status } = useReplays('layoutRows', {
     runs: runnable.map(({ run }) => run),
-    // Only a fault between machines needs them. Without them, adopting a row leaves the input and the rows as they are.
+    // Pass the current hosts only if the run has a fault between two hosts, which needs them.
+    // Otherwise the input stays the same when the user picks another layout, so the rows are not
+    // measured again.
     seenHosts: (hasPairFault && current?.scenario?.hosts.map(({ id }) => id)) || [],
   });
   if (!text || !current) return null;
@@ -82,7 +90,7 @@ export function ReplicasTab() {
       </ul>
       {hasFewRequests && <p className="second">{isTooEarly ? text.playOn : text.fewRequests}</p>}
       {window?.kind === 'fault' && <Headline />}
-      {/* On a phone the rows come first, so that all five outcomes are in view. */}
+      {/* On a phone, put the introduction after the rows, so that all five results are in view. */}
       {isCompact && lead}
       <Steppers text={text} />
       <div className="panel-buttons">

@@ -15,9 +15,11 @@ export interface LayoutOption {
   readonly layout: ReplicaLayout;
   readonly name: string;
   readonly isCurrent: boolean;
-  /** The run that a press opens. */
+  /** The run that opens when the user picks this layout. */
   readonly run: Run;
-  /** Null if another of the run's settings does not fit this layout. */
+  /**
+   * The scenario of `run`, or null if one of the run's other settings is invalid with this layout.
+   */
   readonly scenario: Scenario | null;
 }
 
@@ -37,11 +39,16 @@ export function useLayoutOptions(): readonly LayoutOption[] {
   }, [shown]);
 }
 
-/** Columns that share a layout change it together, which they do by following the main run. */
+/**
+ * Returns a function that applies a replica layout to the run. In the side-by-side view, a run with
+ * the same layout as the main run changes the main run instead, so that all runs that share the
+ * layout change together.
+ */
 export function useAdoptLayout(): (layout: ReplicaLayout) => void {
   const { app, mainApp = app } = useShell();
   return (layout) => {
-    const [own, main] = [app, mainApp].map(({ store }) => replicasSettingOf(store.getState().run));
+    const own = replicasSettingOf(app.store.getState().run);
+    const main = replicasSettingOf(mainApp.store.getState().run);
     const { store, actions } = own === main ? mainApp : app;
     actions.changeSettings(layoutChanges(store.getState().run, layout));
   };

@@ -4,7 +4,10 @@ import { useLazy } from '../../../ui/kit/lazy.ts';
 import { loadSafeguards } from './text/load.ts';
 import './at-work.css';
 
-/** Ends the caption with what a safeguard has just done, and leads to its tab. */
+/**
+ * Appends a sentence to the caption that says what a safeguard has just done. Clicking the sentence
+ * opens the Safeguards tab.
+ */
 export function SafeguardAtWork() {
   const { app, words } = useShell();
   const text = useLazy(loadSafeguards);

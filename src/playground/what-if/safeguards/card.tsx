@@ -14,7 +14,10 @@ export function SafeguardCard(props: {
   readonly text: SafeguardMessages;
   readonly scope: SafeguardScope;
   readonly safeguard: SafeguardState;
-  /** Undefined until it has been measured. */
+  /**
+   * The measured outcomes with and without this safeguard, or undefined while they are being
+   * measured.
+   */
   readonly row: SafeguardRow | undefined;
 }) {
   const { text, scope, row } = props;
@@ -35,12 +38,16 @@ export function SafeguardCard(props: {
   };
   const compare = ({ alsoOff }: SafeguardRow): void => {
     const { run, savedTunableSettings } = store.getState();
-    // If the run on screen already shows the harm, the other one shows the cure.
+    // If the run on screen already shows the harm, compare it with a run that has the safeguard on.
+    // Otherwise compare it with a run that has the safeguard off.
     const other = withSafeguards(run, scope, [...alsoOff, id], !isOn && alsoOff.length === 0);
     const isBeside = (shell.runIndex ?? 1) > 1;
     actions.openPanel(null);
     actions.compare(
-      (isBeside ? [run, other] : [other]).map((one) => ({ run: one, savedTunableSettings })),
+      (isBeside ? [run, other] : [other]).map((compared) => ({
+        run: compared,
+        savedTunableSettings,
+      })),
     );
   };
   return (

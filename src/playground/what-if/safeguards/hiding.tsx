@@ -6,7 +6,10 @@ import { useLazy } from '../../../ui/kit/lazy.ts';
 import { safeguardNames } from '../../../ui/wording/safeguards.ts';
 import { loadSafeguards } from './text/load.ts';
 
-/** Names the safeguards that would keep an injected bug from doing what its text says, and switches them off. */
+/**
+ * Lists the safeguards that would mask the effect of an injected bug, with a button that switches
+ * them off.
+ */
 export function HidingSafeguards({ bug }: { readonly bug: InjectedBugName }) {
   const { app, words } = useShell();
   const text = useLazy(loadSafeguards);
@@ -22,7 +25,7 @@ export function HidingSafeguards({ bug }: { readonly bug: InjectedBugName }) {
       <p className="second">{text.hidesBug({ names })}</p>
       <QuietButton
         onClick={({ currentTarget }) => {
-          // This button is about to go.
+          // Move the focus to the selected bug, because this button is about to be unmounted.
           currentTarget.closest('fieldset')?.querySelector<HTMLElement>(':checked')?.focus();
           app.actions.changeSettings(hiding.flatMap(({ toggle }) => toggle));
         }}

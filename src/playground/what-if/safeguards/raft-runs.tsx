@@ -3,7 +3,10 @@ import { useShell } from '../../../ui/kit/context.ts';
 import { provided } from '../../../ui/kit/registry.ts';
 import type { SafeguardMessages } from './text/en.ts';
 
-/** Leads to runs about those of Raft's rules that have no switch here. */
+/**
+ * Shows links to example runs about the Raft rules that cannot be switched off in the Safeguards
+ * tab.
+ */
 export function RaftRuns({ text }: { readonly text: SafeguardMessages }) {
   const shell = useShell();
   const { actions } = shell.mainApp ?? shell.app;

@@ -15,24 +15,27 @@ export function nowText(words: Messages, text: SafeguardMessages, now: Safeguard
   return text.now({ outcome: parts.filter(Boolean).join(', ') });
 }
 
-const MOST_HARMS = 2;
+const MAX_LISTED_HARMS = 2;
 
-/** The outcome without the safeguard and, where the run on screen does not give it, the outcome with it. */
+/**
+ * Describes the outcome of the run without a safeguard (`result`). The `note` gives the outcome
+ * with the safeguard for comparison, unless that is evident from the run on screen.
+ */
 export function rowText(
   words: Messages,
   text: SafeguardMessages,
   row: SafeguardRow,
   isOn: boolean,
 ): readonly [result: string, note: string] {
-  const harms = row.harms.slice(0, MOST_HARMS);
+  const harms = row.harms.slice(0, MAX_LISTED_HARMS);
   if (harms.length === 0) return [row.isChance ? text.chance : text.noHarm, ''];
-  const describe = (those: readonly SafeguardHarm[], one: SafeguardOutcome): string =>
-    those
+  const describe = (listed: readonly SafeguardHarm[], measured: SafeguardOutcome): string =>
+    listed
       .map((harm) => {
         if (harm === 'behind') return text.behind({ time: excessOf(harm, row) });
-        if (harm === 'unanswered') return text.answered(one);
+        if (harm === 'unanswered') return text.answered(measured);
         return (harm === 'newLeaders' ? text[harm] : words.outcomes.count[harm])({
-          count: one[harm],
+          count: measured[harm],
         });
       })
       .join(', ');

@@ -6,8 +6,8 @@ import { lazyComponent } from '../../../ui/kit/slot.tsx';
 const AtWork = lazyComponent(async () => (await import('./at-work.tsx')).SafeguardAtWork);
 
 /**
- * This set holds the apps whose user has opened the Safeguards tab. Other users have not been told the safeguards'
- * names, so captions leave them out.
+ * The apps whose user has opened the Safeguards tab. Captions mention safeguards only in these
+ * apps, because other users have not seen the safeguards' names.
  */
 export const hasSeenSafeguards = new WeakSet<App>();
 

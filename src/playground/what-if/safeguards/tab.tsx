@@ -1,4 +1,7 @@
-/** The current mode's safeguards, each with the measured outcome of this run without it. */
+/**
+ * The Safeguards tab. It lists the current mode's safeguards, and shows for each what the run's
+ * outcome would be without it.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { safeguardsOfRun, worstFirst } from '../../../engine/internal.ts';
 import { currentMode, isVoted, mainServiceOf } from '../../../app/run/main-service.ts';
@@ -21,12 +24,14 @@ export function SafeguardsTab() {
   const service = useApp(({ scenario }) => mainServiceOf(scenario).id);
   const mode = useApp(({ summary }) => summary.switchedMode ?? undefined);
   const scope = { service, mode };
-  // The store's scenario is stale until the run is replayed.
+  // Derive the safeguards from the run, because the store's scenario is stale until the run has
+  // been replayed.
   const safeguards = useMemo(() => safeguardsOfRun(run, { service, mode }), [run, service, mode]);
   const { rows, ...status } = useReplays('safeguards', { run, ...scope });
   const measured = rows.filter((row) => row !== undefined);
 
-  // Those that mattered come first, but no card moves once the user has reached the list.
+  // Sort the safeguards that prevented harm to the top. Stop reordering once the user hovers over
+  // or focuses the list, so that no card moves under the pointer.
   const { app } = useShell();
   const { store } = app;
   useEffect(() => void hasSeenSafeguards.add(app), [app]);

@@ -1,4 +1,7 @@
-/** Each site's outcome under a level: its share of the traffic, its write latency, and the failures that stop it. */
+/**
+ * The part of the decision report that shows, for one consistency level, each site's share of the
+ * traffic, its write latency, and the failures that stop its writes.
+ */
 import { SERVED, stopsOf, totalRateOf, worstLeaderFor } from '../../model.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { CellSummary, GridPlan, LevelRanking, SiteStop } from '../../model.ts';
@@ -7,7 +10,10 @@ import { shareText, siteList } from '../survival.ts';
 import type { SiteTable, SurvivalWording } from '../survival.ts';
 import { siteName, siteNames, writeP99Text } from './text.ts';
 
-/** The sites with clients. `calm` is the level's cell with no failure. */
+/**
+ * Returns the outcome for each site that has clients. `calm` holds the level's results without any
+ * failure.
+ */
 export function siteOutcomesOf(plan: GridPlan, { survival }: LevelRanking, calm: CellSummary) {
   const { decision } = plan;
   const hubs = (plan.rows[0]!.run.scenario as Scenario).sites.map(({ id }) => id);
@@ -28,7 +34,10 @@ export function siteOutcomesOf(plan: GridPlan, { survival }: LevelRanking, calm:
   });
 }
 
-/** Names each family once. A site and a machine together go without saying where one of them is enough. */
+/**
+ * Lists the kinds of failure that stop a site, naming each kind once. The combined failure of a
+ * site and a machine is omitted if either failure alone is enough.
+ */
 function stopsText({ bySite }: DecideMessages, w: SurvivalWording, stops: readonly SiteStop[]) {
   const families = new Set(stops.map(({ family }) => family));
   if (families.has('machine') || families.has('site')) families.delete('site-and-machine');
@@ -36,7 +45,7 @@ function stopsText({ bySite }: DecideMessages, w: SurvivalWording, stops: readon
     const own = stops.filter((stop) => stop.family === family);
     const sites = [...new Set(own.flatMap(({ failure }) => failure.sites.slice(0, 1)))];
     const cause = bySite.causes[family]({ names: siteList(w, sites, w.text.or) });
-    return own.every((one) => one.dependsOnLeader) ? bySite.underSomeLeaders({ cause }) : cause;
+    return own.every((stop) => stop.dependsOnLeader) ? bySite.underSomeLeaders({ cause }) : cause;
   });
   return causes.join('; ');
 }
@@ -76,7 +85,10 @@ type Measured = readonly [plan: GridPlan, calm: CellSummary];
 
 const NAMED_MAX = 3;
 
-/** The busiest sites whose write latency a change of layout alters, with their new p99. */
+/**
+ * Lists the busiest sites whose write latency differs after a change of layout, each with its new
+ * p99.
+ */
 export function changedWritesText(text: DecideMessages, before: Measured, after: Measured): string {
   const p99In = ([plan, calm]: Measured, site: number): string =>
     writeP99Text(text, plan, calm.sites[site]!.writeMs.p99);

@@ -13,7 +13,10 @@ import { ETCD_MEMBERS_MAX, needsOrdinaryColumn, usesCounters } from './settings.
 import { NEAR_CEILING, rowOf } from './verdict.ts';
 import type { MeasuredGrid, WordedNote } from './text.ts';
 
-/** A warning for each level that is recommended, or ruled out, with writes that one data centre alone confirms. */
+/**
+ * Returns a warning for each consistency level that confirms writes while only one data centre has
+ * them, if that level is recommended or was ruled out for this reason.
+ */
 export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): WordedNote[] =>
   recommendation.standings
     .filter(
@@ -29,7 +32,10 @@ export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): Worded
       },
     }));
 
-/** The caveats that the report puts in words, for the level that it shows. */
+/**
+ * Returns the caveats that apply to the consistency level that the report presents, which is the
+ * recommended level or else the least unsafe one.
+ */
 export function caveatsOf(outcome: MeasuredGrid) {
   const { plan, recommendation, runs } = outcome;
   const { decision } = plan;
@@ -50,7 +56,7 @@ export function caveatsOf(outcome: MeasuredGrid) {
     'depends-on-leader': cases.some(({ leader }) => leader),
     'short-election': level === 'RAFT' && advisedMs > electionMs,
     'many-members':
-      level === 'RAFT' && sum(decision.sites, (one) => one.replicas) > ETCD_MEMBERS_MAX,
+      level === 'RAFT' && sum(decision.sites, (site) => site.replicas) > ETCD_MEMBERS_MAX,
     'other-key-rate': plan.keyRateRatio !== 1,
     'pairs-not-run': !hasPairs(decision),
     'few-runs': runs < DECISION_RUNS,

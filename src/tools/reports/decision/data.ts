@@ -48,9 +48,9 @@ function levelData(plan: GridPlan, standing: LevelRanking, row: readonly CellSum
     goal: goalStatusOf(standing.survival, decision.survive),
     survives: survivalJson(standing.survival),
     bySite: siteOutcomesOf(plan, standing, row[0]!).map(
-      ({ worstLeader: worst, stops, ...one }) => ({
-        ...one,
-        writeP99Ms: finite(one.writeP99Ms),
+      ({ worstLeader: worst, stops, ...siteOutcome }) => ({
+        ...siteOutcome,
+        writeP99Ms: finite(siteOutcome.writeP99Ms),
         worstLeader: worst && { ...worst, writeMs: finite(worst.writeMs) },
         stoppedBy: stops.map(({ failure, ...rest }) => ({ ...failure, ...rest })),
       }),
@@ -71,7 +71,8 @@ function levelData(plan: GridPlan, standing: LevelRanking, row: readonly CellSum
         site: decision.sites[site]!.id,
         durable: !sitesWithUnreplicatedWrites.includes(site),
         destroyedWrites,
-        // Always a number: if no write ever left the site, it is the time for which the run had gone on.
+        // The recovery point objective must be a finite number. If no write was ever replicated out
+        // of the site, report how long the run had lasted until the failure.
         rpoMs: (loss?.lossWindow === Infinity ? loss.replay.at : (loss?.lossWindow ?? 0)) / 1000,
         rtoMs: loss?.writing === 'continues' ? loss.resumesAfter / 1000 : null,
       };
@@ -116,8 +117,8 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
   const { decision, rows, columns, leaderSite } = plan;
   const best = recommendation.chosen?.level ?? null;
   const isUndecided = statusOf(outcome, warnings) === 'undecided';
-  const doubts = doubtsOf(outcome, warnings).map((one) =>
-    typeof one === 'string' ? one : one.kind,
+  const doubts = doubtsOf(outcome, warnings).map((doubt) =>
+    typeof doubt === 'string' ? doubt : doubt.kind,
   );
   return {
     sites: decision.sites,

@@ -1,4 +1,8 @@
-/** Why the best level may not fit although it missed nothing in the runs. With any such doubt, the result is undecided. */
+/**
+ * Finds reasons to doubt the recommended consistency level even though it met every requirement in
+ * the simulated runs, such as unreliable input or a load near the level's capacity. With any such
+ * doubt, the result is reported as undecided.
+ */
 import { WITHIN_SITE_MS, goalStatusOf, isGiven, totalRateOf, usesPaxos } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { decisionLevelName, decisionNoteText, sentences } from './text.ts';
@@ -6,16 +10,25 @@ import type { MeasuredGrid, WordedNote } from './text.ts';
 
 type DoubtOfRuns = 'capacity-untested' | keyof DecideMessages['verdict']['doubts'];
 
-/** The ceiling is an upper bound: under load, levels stop keeping up at about 95% of it. */
+/**
+ * The share of a level's computed throughput ceiling above which its capacity is in doubt. The
+ * ceiling is an upper bound: under load, levels stop keeping up at about 95% of it.
+ */
 const AT_CEILING = 0.9;
 
-/** A time that was left unread, or that cannot be true, may hide an error of any size. */
+/**
+ * Returns true for a warning about a round-trip time that could not be parsed or that is
+ * implausible. Such a time may be wrong by any amount.
+ */
 const isMisread = ({ kind, parameters }: WordedNote): boolean =>
   kind === 'unread-time' ||
   kind === 'faster-than-light' ||
   (kind === 'slow-within' && Number(parameters['within']) > WITHIN_SITE_MS);
 
-/** How many times longer than the one used a round trip could be. No range ends above twice its middle. */
+/**
+ * Returns the factor by which a real round trip could be longer than the value that was used. For a
+ * range or an estimate the factor is 2, because a range cannot end above twice its midpoint.
+ */
 function marginOf({ kind, parameters }: WordedNote): number {
   const { there, back, within, ms } = parameters;
   if (kind === 'uneven') return Math.max(Number(there), Number(back)) / Number(ms);
@@ -23,7 +36,10 @@ function marginOf({ kind, parameters }: WordedNote): number {
   return kind === 'cell-range' || kind === 'estimated' ? 2 : 1;
 }
 
-/** `warnings` are those about the input. Empty if no level fits. */
+/**
+ * Returns the doubts about the recommended level, or an empty list if no level is recommended.
+ * `warnings` are the warnings about the user's input.
+ */
 export function doubtsOf(
   { plan, cells, recommendation: { chosen, standings } }: MeasuredGrid,
   warnings: readonly WordedNote[],
@@ -43,13 +59,17 @@ export function doubtsOf(
       isGiven(decision, 'machine') &&
       totalRateOf(decision) > AT_CEILING * chosen.maxRequestsPerSecond,
     'busier-keys': usesPaxos(chosen.level) && keyRateRatio > 1,
-    // Latency grows at most in proportion to the round trips.
+    // Check whether longer round trips could exceed the deadline. Latency grows at most in
+    // proportion to the round trips.
     'rough-round-trips': margin > 1 && margin * slowestMs > decision.deadline / 1000,
   };
   return [...misread, ...(Object.keys(applies) as DoubtOfRuns[]).filter((kind) => applies[kind])];
 }
 
-/** A missed goal is a result, whatever else is in doubt. An untested goal is never met. */
+/**
+ * Returns whether the user's survival goal is met, missed or undecided. A missed goal is reported
+ * as missed regardless of any doubts. A goal that was not tested never counts as met.
+ */
 export function statusOf(outcome: MeasuredGrid, warnings: readonly WordedNote[]) {
   const { chosen } = outcome.recommendation;
   const { survive } = outcome.plan.decision;
@@ -59,7 +79,9 @@ export function statusOf(outcome: MeasuredGrid, warnings: readonly WordedNote[])
   return goal === 'met' ? 'met' : 'missed';
 }
 
-/** Null unless the result is undecided. */
+/**
+ * Returns the headline and the reasons for an undecided result, or null if the result is decided.
+ */
 export function undecidedText(
   text: DecideMessages,
   outcome: MeasuredGrid,

@@ -1,4 +1,7 @@
-/** What the proposed change of layout costs, and what it assumes. */
+/**
+ * Describes the proposed change to the layout of replicas: its effect, its cost, and its
+ * assumptions.
+ */
 import { isGiven, isInIndia, twoFigures } from '../../model.ts';
 import type { DecisionInput, LayoutChange, LevelRanking } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
@@ -23,7 +26,10 @@ function savingText(text: DecideMessages, { yearlySaving: { low, value, high } }
   });
 }
 
-/** The hours of a lost site decide whether it pays, so the sentence gives the break-even rather than a refusal. */
+/**
+ * Says whether the change pays for itself. If that depends on how many hours a year a site is lost,
+ * gives the break-even number of hours instead of advising against the change.
+ */
 function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutChange): string {
   const { yearlyCost, yearlySaving, paysFromLostHours: from } = change;
   if (yearlySaving.low > yearlyCost) return text.extra.pays;
@@ -35,7 +41,10 @@ function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutC
   });
 }
 
-/** A change that meets a missed requirement is not optional, so it has no payback. */
+/**
+ * Describes the cost and the saving of a change. A change that is needed to meet a requirement is
+ * not optional, so no payback is given for it.
+ */
 function priceText(
   text: DecideMessages,
   today: DecisionInput,
@@ -48,13 +57,18 @@ function priceText(
     status === 'missed' ? text.requirements[id] : [],
   );
   const cost = yearlyCost > 0 ? extra.costs({ cost: rupees(yearlyCost) }) : extra.noMachines;
-  // A level that cannot serve the traffic today has no price from which to save.
+  // Omit the saving if the level cannot serve today's traffic, because there is then no current
+  // cost to compare with.
   const saving = !before.shortfall && (addedLossText(text, change) ?? savingText(text, change));
   return missed.length > 0
     ? sentences(extra.needed({ requirements: missed.join('; ') }), cost, saving)
     : sentences(cost, saving, isCure && paybackText(text, today, change));
 }
 
+/**
+ * Formats the range of round-trip times between the added witness site, which is the last site, and
+ * the other sites.
+ */
 export function witnessTripsText(text: DecideMessages, { roundTripsMs }: DecisionInput): string {
   const trips = roundTripsMs.at(-1)!.slice(0, -1);
   const [from = '', to = ''] = [Math.min(...trips), Math.max(...trips)].map((ms) =>

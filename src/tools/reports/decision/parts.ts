@@ -17,6 +17,10 @@ import {
 import { stepRows } from './verdict.ts';
 import type { MeasuredGrid } from './text.ts';
 
+/**
+ * Builds the table that rates each consistency level in the three steps of the recommendation:
+ * safety, availability and latency.
+ */
 export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportElement {
   const { level, safe, quick } = text.steps;
   const available = text.steps[isGiven(outcome.plan.decision, 'hours') ? 'byHours' : 'available'];
@@ -99,7 +103,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
   };
 }
 
-/** Says how the runs' traffic relates to the user's. */
+/** Describes how the traffic in the simulated runs relates to the user's real traffic. */
 export function trafficText(
   text: DecideMessages,
   { requestsPerSecond, keyCount, keyRateRatio }: GridPlan,
@@ -113,7 +117,7 @@ export function trafficText(
   return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * requestsPerSecond) / keyCount), isHigher: keyRateRatio > 1 })}`;
 }
 
-/** For each consistency level, the load test results measured so far. */
+/** The results of the load test so far, with one list of points per consistency level. */
 export type LoadPoints = readonly (readonly LoadPoint[])[];
 
 export function loadLines(

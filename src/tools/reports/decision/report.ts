@@ -42,7 +42,10 @@ export interface ReportExtras {
   readonly hasCosts: boolean;
 }
 
-/** The results table. Consistency levels are the columns; failure cases, which may be many, are the rows. */
+/**
+ * Builds the table of results. The consistency levels are its columns, and the failure cases, which
+ * may be many, are its rows.
+ */
 function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
   const rows = columnsIn(plan).map((i) => [
     columnName(text, plan.decision, plan.columns[i]!),

@@ -1,4 +1,7 @@
-/** A level's requirements in words, each with what the runs showed. */
+/**
+ * Describes each requirement that a consistency level must meet, together with what the simulated
+ * runs showed.
+ */
 import { isGiven, totalRateOf, twoFigures } from '../../model.ts';
 import type { CellSummary, GridPlan, LevelRanking, RequirementStatus } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
@@ -17,13 +20,13 @@ export interface RequirementLine {
 function capacityText(
   { steps, requirements }: DecideMessages,
   { decision }: GridPlan,
-  one: LevelRanking,
+  standing: LevelRanking,
 ) {
   const rate = totalRateOf(decision);
-  const { shortfall, maxRequestsPerSecond: most } = one;
+  const { shortfall, maxRequestsPerSecond: most } = standing;
   if (shortfall === 'too-slow') return requirements.noCeiling;
   if (shortfall === 'hot-keys') return steps['hot-keys'];
-  // Rounding must not move the ceiling to the other side of the rate.
+  // Show the exact ceiling if rounding would move it to the other side of the request rate.
   const isOver = most <= rate;
   const isClear = isOver ? twoFigures(most) < rate : twoFigures(most) > rate;
   const figures = {
@@ -35,7 +38,10 @@ function capacityText(
     : requirements.ceiling({ ...figures, isOwn: isGiven(decision, 'machine') });
 }
 
-/** A counter's increment is not idempotent, so its guarantee has a condition. */
+/**
+ * Says that the level's safety is guaranteed. For a counter the guarantee holds only without
+ * retries, because an increment is not idempotent.
+ */
 export const guaranteeText = (
   { steps }: DecideMessages,
   { decision }: GridPlan,
@@ -58,7 +64,8 @@ export function requirementLines(
     reads: flooredPercent(sites[worstSite]!.readAvailability),
     writes: flooredPercent(sites[worstSite]!.writeAvailability),
   };
-  // The city with the fewest reads in time need not be the one with the fewest writes.
+  // Take the minimum separately for reads and writes, because a different city may be the worst for
+  // each.
   const lowest = (share: 'readAvailability' | 'writeAvailability'): string =>
     flooredPercent(Math.min(1, ...sites.flatMap((site) => site[share] ?? [])));
   const found = { runCount, lost: count(lostWrites - destroyed), doubled: count(doubledWrites) };
@@ -85,7 +92,10 @@ export function requirementLines(
   }));
 }
 
-/** What a level misses, as one phrase. Empty if it fits. */
+/**
+ * Joins the findings of the missed requirements into one phrase. Returns '' if all requirements are
+ * met.
+ */
 export const missesOf = (lines: readonly RequirementLine[]): string =>
   lines.flatMap(({ status, finding }) => (status === 'missed' ? finding : [])).join('; ');
 

@@ -5,6 +5,7 @@ import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count, rupees } from '../../../ui/text/format.ts';
 import { hoursText } from './text.ts';
 
+/** Formats a number with two significant digits. */
 export const rough = (value: number): string =>
   value < 10 ? String(twoFigures(value)) : count(twoFigures(value));
 
@@ -19,7 +20,10 @@ export function rupeeEstimate(text: DecideMessages, { low, value, high }: Estima
   return from === to ? from : `${roughRupees(value)} (${text.range({ from, to })})`;
 }
 
-/** The range is rounded outwards, because the value has more digits than its ends. */
+/**
+ * Formats an estimate of hours with its range. The range has fewer digits than the value, so it is
+ * rounded outwards to be sure to contain the value.
+ */
 export function hoursEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
   if (high - low < 0.01) return hoursText(text, value);
   const end = (hours: number, round: (x: number) => number): string =>

@@ -1,4 +1,7 @@
-/** The settings for etcd or Cassandra, and for an application's client, with which the recommended level was measured. */
+/**
+ * Generates the configuration for etcd or Cassandra, and for an application's client, that matches
+ * the settings with which the recommended consistency level was simulated.
+ */
 import { sum } from 'd3-array';
 import { dynamoTimersOf, raftTimersOf, servingSitesOf } from '../../model.ts';
 import type { DecisionInput, DecisionLevel, GridPlan } from '../../model.ts';
@@ -9,12 +12,15 @@ import { JAVA_DRIVER, remoteNodesSetting } from '../survival.ts';
 import { sentences, siteNames } from './text.ts';
 import type { MeasuredGrid } from './text.ts';
 
-/** etcd's FAQ advises against larger clusters. */
+/** The largest cluster size that etcd's FAQ recommends. */
 export const ETCD_MEMBERS_MAX = 7;
 
 const deadlineMsOf = ({ deadline }: DecisionInput): number => Math.ceil(deadline / 1000);
 
-/** The sites with replicas. Their members get valid host names, which need no escaping in a shell. */
+/**
+ * Returns the sites that have replicas, with a name for each member. The names are valid host
+ * names, and need no escaping in a shell.
+ */
 function hostingSitesOf({ sites }: DecisionInput) {
   const plain = sites.map(({ id }) => (id.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-'));
   const areUsable = !plain.includes('') && new Set(plain).size === plain.length;
@@ -38,10 +44,14 @@ export function etcdLines(decision: DecisionInput): string[] {
   ];
 }
 
-/** gRPC pings no more often than this. */
+/** The client's keepalive interval, which is the shortest that gRPC allows. */
 const KEEPALIVE_SECONDS = 10;
 
-/** Without keepalive the client never leaves a silent member, and without `WithRequireLeader` it waits on a leaderless one. */
+/**
+ * Returns Go code for an etcd client. Without keepalive, the client would never abandon an
+ * unresponsive member. Without `WithRequireLeader`, it would keep waiting on a member that has no
+ * leader.
+ */
 function etcdClientLines(decision: DecisionInput): string[] {
   const members = hostingSitesOf(decision).flatMap((site) => site.members);
   return [
@@ -54,14 +64,20 @@ function etcdClientLines(decision: DecisionInput): string[] {
   ];
 }
 
-/** Data that merges is a counter, but Cassandra's counters take no conditional writes. */
+/**
+ * Returns true if the data must be stored in an ordinary column. Mergeable data is normally a
+ * counter, but Cassandra's counters do not support the conditional writes of the SERIAL levels.
+ */
 export const needsOrdinaryColumn = ({ data }: DecisionInput, level: DecisionLevel): boolean =>
   data === 'merges' && level.endsWith('SERIAL');
 
 export const usesCounters = ({ data }: DecisionInput, level: DecisionLevel): boolean =>
   data === 'merges' && !level.endsWith('SERIAL');
 
-/** The timeouts of cassandra.yaml that bear on `level`. The simulator has one for every kind of write. */
+/**
+ * Returns the timeouts in cassandra.yaml that affect `level`. All write timeouts get the same
+ * value, because the simulator uses one timeout for every kind of write.
+ */
 function timeoutsOf(decision: DecisionInput, level: DecisionLevel) {
   const { writeMs, readMs } = dynamoTimersOf(decision);
   return [
@@ -76,13 +92,17 @@ function timeoutsOf(decision: DecisionInput, level: DecisionLevel) {
   ];
 }
 
-/** A conditional write has two levels: this one for its commit, and a serial one for Paxos. */
+/**
+ * Returns the consistency level to configure for writes. A conditional write has two levels: a
+ * serial level for Paxos, and the quorum level returned here for its commit.
+ */
 const writeLevelOf = (level: DecisionLevel): string => level.replace('SERIAL', 'QUORUM');
 const readLevelOf = (level: DecisionLevel): string => level.replace('EACH', 'LOCAL');
 
 /**
- * The driver counts its heartbeat's interval in whole seconds, and the timeout must not be longer. Twice the longest
- * round trip leaves a distant node time to answer.
+ * Returns the Java driver's heartbeat interval and timeout, in seconds. The driver counts the
+ * interval in whole seconds, and the timeout must not be longer than the interval. Twice the
+ * longest round trip leaves a distant node enough time to answer.
  */
 const heartbeatSecondsOf = ({ roundTripsMs }: DecisionInput): number =>
   Math.max(1, Math.ceil(Math.max(...roundTripsMs.flat()) / 500));
@@ -98,7 +118,8 @@ function cassandraCaveats(
     level.endsWith('SERIAL') && sentences(settings.conditional, settings.ordinaryColumn),
     readLevelOf(level) !== writeLevelOf(level) && settings.readProfile,
     usesCounters(decision, level) && settings.counters,
-    // A connection is idle for one interval before the heartbeat is sent, which then has to time out.
+    // Detecting a failure takes twice the setting: the connection is idle for one interval, and
+    // then the heartbeat has to time out.
     settings.heartbeat({ seconds: 2 * heartbeatSecondsOf(decision) }),
     settings.changedDefaults({
       names: [...changed.map(settings.timeout), settings.commitLog].join(', '),
@@ -124,7 +145,7 @@ function etcdCaveats(text: DecideMessages, plan: GridPlan) {
   ];
 }
 
-/** The Java driver checks its timeouts only this often, unless it is told otherwise. */
+/** The default interval at which the Java driver checks its timeouts. */
 const DRIVER_TICK_MS = 100;
 
 function driverLines(decision: DecisionInput, level: DecisionLevel): string[] {
@@ -156,7 +177,10 @@ function keyspaceLine(decision: DecisionInput): string {
   return `CREATE KEYSPACE app WITH replication = {'class': 'NetworkTopologyStrategy', ${factors.join(', ')}};`;
 }
 
-/** Each part can be pasted as it stands into the place that it names. */
+/**
+ * Returns the configuration snippets. Each can be pasted unchanged into the file or tool that its
+ * `place` names.
+ */
 function partsOf(decision: DecisionInput, level: DecisionLevel) {
   if (level === 'RAFT')
     return [
@@ -174,7 +198,10 @@ function partsOf(decision: DecisionInput, level: DecisionLevel) {
   ];
 }
 
-/** Today's layout if a level fits it, and the changed one if its runs confirm the change. */
+/**
+ * Returns the layouts for which to print settings: the current layout if some level meets the
+ * requirements on it, and the changed layout if the simulation confirms that the change helps.
+ */
 const layoutsOf = ({ plan, recommendation: { chosen }, change }: MeasuredGrid) => [
   ...(chosen ? [{ plan, level: chosen.level, isChanged: false }] : []),
   ...(change?.isCure ? [{ plan: change.plan, level: change.standing.level, isChanged: true }] : []),
@@ -192,13 +219,16 @@ export const settingsOf = (outcome: MeasuredGrid) =>
     };
   });
 
-/** What the settings leave to the reader. If both layouts run on one product at one level, those of the later one. */
+/**
+ * Returns the caveats about what the printed settings do not cover. If the current and the changed
+ * layout use the same level, only the changed layout's caveats are returned.
+ */
 export function settingsCaveats(text: DecideMessages, outcome: MeasuredGrid): string[] {
   const byLevel = new Map(layoutsOf(outcome).map(({ level, plan }) => [level, plan]));
   const all = [...byLevel].flatMap(([level, plan]) =>
     level === 'RAFT' ? etcdCaveats(text, plan) : cassandraCaveats(text, plan.decision, level),
   );
-  return [...new Set(all.filter((one) => one !== false))];
+  return [...new Set(all.filter((caveat) => caveat !== false))];
 }
 
 export function settingsElements(text: DecideMessages, outcome: MeasuredGrid): ReportElement[] {

@@ -1,4 +1,7 @@
-/** A decision's first screen: the headline, the smallest change, and what the level survives. */
+/**
+ * Builds the summary at the top of a decision report: the headline, the smallest change of layout
+ * that would help, and the failures that the recommended consistency level survives.
+ */
 import {
   DEFAULT_GOAL,
   nearestFirst,
@@ -21,7 +24,11 @@ import { decisionLevelName, sentences, siteName, writeP99Text } from './text.ts'
 import type { MeasuredGrid, WordedNote } from './text.ts';
 import { rowOf } from './verdict.ts';
 
-/** A scenario's first sites are the data centres, under shortened ids, with which their machines' ids begin. */
+/**
+ * Returns the text context for the survival table, with a function that turns site and machine ids
+ * into display names. The generated scenario's first sites are the data centres. Their ids are
+ * shortened, and each machine's id begins with its site's id.
+ */
 export function survivalWordingOf(
   text: DecideMessages,
   { decision, rows }: GridPlan,
@@ -39,11 +46,12 @@ const layoutOf = (text: DecideMessages, { sites }: DecisionInput) =>
     .filter(({ replicas }) => replicas > 0)
     .map(({ id, replicas }) => [siteName(text, id), replicas] as const);
 
-/** Why the next best level lost. */
+/** Explains why the second-best consistency level was not recommended. */
 function runnerUpText(text: DecideMessages, { plan, recommendation }: MeasuredGrid): string {
   const { standings, chosen, tied } = recommendation;
   const other =
-    tied[0] ?? nearestFirst(standings, plan.decision.survive).find((one) => one !== chosen);
+    tied[0] ??
+    nearestFirst(standings, plan.decision.survive).find((standing) => standing !== chosen);
   if (!other) return '';
   const { slower, slow, unsafe, weaker } = text.verdict.runnerUp;
   const figures = {

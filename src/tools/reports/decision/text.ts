@@ -31,14 +31,24 @@ export interface MeasuredGrid {
   readonly cells: GridCells;
   readonly recommendation: Recommendation;
   readonly runs: number;
-  /** Absent until it is measured, and if no change of layout is needed or would help. */
+  /**
+   * The proposed change of layout. Absent until it has been measured, and also if no change is
+   * needed or none would help.
+   */
   readonly change?: LayoutChange;
-  /** Absent until they are measured. */
+  /**
+   * Other changes that would let a level meet the requirements, such as a longer deadline. Absent
+   * until they have been measured.
+   */
   readonly remedies?: readonly Remedy[];
 }
 
 export { sentences } from '../survival.ts';
 
+/**
+ * A warning or a note, given as the key of its sentence in the text catalogue and that sentence's
+ * parameters.
+ */
 export interface WordedNote {
   readonly kind: keyof DecideMessages['notes'];
   readonly parameters: Problem['parameters'];
@@ -47,7 +57,10 @@ export interface WordedNote {
 export const decisionNoteText = (text: DecideMessages, { kind, parameters }: WordedNote): string =>
   text.notes[kind](parameters as never);
 
-/** These notes bear on the advice rather than on reading the input, so reports print them beside it. */
+/**
+ * Returns true for a note about data residency. Such a note affects the advice rather than the
+ * parsing of the input, so reports print it beside the advice.
+ */
 export const isResidencyNote = ({ kind }: WordedNote): boolean =>
   kind === 'residency' || kind === 'replicas-in-india';
 
@@ -102,7 +115,10 @@ export const hoursText = (text: DecideMessages, hours: number): string =>
     hours: hours < 100 ? String(Number(hours.toFixed(hours < 10 ? 2 : 1))) : count(hours),
   });
 
-/** Says whose figure it is. Only one that equals its default is assumed. */
+/**
+ * Returns the label that says whether a number was given by the user or assumed. A number counts as
+ * assumed only if it equals its default.
+ */
 export const sourceText = ({ rupees }: DecideMessages, isOwn: boolean): string =>
   isOwn ? rupees.yours : rupees.assumed;
 
@@ -114,7 +130,9 @@ type Hours = DecisionInput['hours'];
 export const hoursSource = (text: DecideMessages, hours: Hours, kind: keyof Hours): string =>
   sourceText(text, hours[kind] !== DEFAULT_DECISION.hours[kind]);
 
-/** As in "assumed: 3 h". */
+/**
+ * Formats the yearly hours of one kind of failure together with their source, as in "assumed: 3 h".
+ */
 export function givenHours(
   text: DecideMessages,
   decision: DecisionInput,
@@ -150,7 +168,10 @@ export const writeP99Text = (
   ms: number | null,
 ): string => (ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms));
 
-/** The columns that are shown. Those of a lost data centre serve only the costs and the exports. */
+/**
+ * Returns the indices of the failure cases that the grid shows. The cases in which a data centre is
+ * destroyed are left out, because they are used only for the costs and the exports.
+ */
 export const columnsIn = ({ columns }: GridPlan): number[] =>
   [...columns.keys()].filter((i) => columns[i]!.kind !== 'siteLost');
 
@@ -175,7 +196,7 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
   ] as const;
 }
 
-/** The local date, as 2026-01-31, and the engine revision. */
+/** Returns a line with the local date, in the form 2026-01-31, and the engine revision. */
 export function provenanceOf(text: DecideMessages, now: Date): string {
   const date = new Date(now.getTime() - now.getTimezoneOffset() * 60_000)
     .toISOString()
@@ -183,6 +204,7 @@ export function provenanceOf(text: DecideMessages, now: Date): string {
   return text.report.provenance({ date, revision: String(ENGINE_REVISION) });
 }
 
+/** Says how many runs the result is based on, and whether it is preliminary. */
 export const basisOf = ({ verdict }: DecideMessages, runs: number): string =>
   (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ runCount: runs });
 

@@ -1,4 +1,7 @@
-/** The reasons for the recommendation, and the three steps that lead to it. */
+/**
+ * Explains the recommendation of a consistency level. The levels are judged in three steps: whether
+ * they meet the requirements, how available they are, and how fast their writes are.
+ */
 import { SERVED, columnHoursOf, isGiven, survivalStatusOf, totalRateOf } from '../../model.ts';
 import type { CellSummary, LevelRanking, Remedy } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
@@ -13,16 +16,20 @@ import { givenHours, hoursList, machineSource } from './text.ts';
 import { sentences, siteName, siteNames, writeP99Text } from './text.ts';
 import type { MeasuredGrid, WordedNote } from './text.ts';
 
-/** Above this share of a level's ceiling, queues add latency that the grid's runs do not have. */
+/**
+ * The share of a level's throughput ceiling above which the report warns about load. Beyond it,
+ * queueing adds latency that the simulated runs do not include.
+ */
 export const NEAR_CEILING = 0.7;
 
+/** Returns a consistency level's results, with one cell for each failure case. */
 export const rowOf = ({ cells, recommendation }: MeasuredGrid, standing: LevelRanking) =>
   cells[recommendation.standings.indexOf(standing)]!;
 
 const linesOf = (text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking) =>
   requirementLines(text, outcome.plan, standing, rowOf(outcome, standing));
 
-/** The result of step 1. */
+/** Says whether a level meets the requirements, which is the first step of the recommendation. */
 function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking): string {
   const { ruledOutBecause, shortfall, sitesWithUnreplicatedWrites: sole } = standing;
   const lines = linesOf(text, outcome, standing);
@@ -30,7 +37,8 @@ function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRan
     return sole.length > 0
       ? text.steps.unlessLost({ names: siteNames(text, outcome.plan, sole) })
       : guaranteeText(text, outcome.plan, standing);
-  // A level that answers too little to have conflicts earns no credit for having none.
+  // If the level is too slow, its runs may have had no conflicts only because few requests were
+  // answered. So lead with the other misses, and add that its safety is not guaranteed either.
   if (ruledOutBecause === 'not-guaranteed' && shortfall === 'too-slow')
     return `${missesOf(lines.slice(1))}; ${text.steps.norGuaranteed}`;
   return missesOf(lines);
@@ -50,10 +58,16 @@ function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly C
 }
 
 export interface VerdictText {
-  /** What was evaluated, so that numbers given in the wrong order are noticed. */
+  /**
+   * A description of the layout that was evaluated, so that the user notices numbers that were
+   * entered in the wrong order.
+   */
   readonly layout: string;
   readonly reasoning: string;
-  /** Those of the recommended level, or else of the best one. What it does not meet comes first. */
+  /**
+   * The requirements of the recommended level, or of the least unsafe level if none is recommended.
+   * Unmet requirements come first.
+   */
   readonly requirements: readonly string[];
   readonly details: readonly (readonly [label: string, text: string])[];
 }
@@ -103,7 +117,10 @@ function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
   };
 }
 
-/** What must never happen to the data, and the type that it is taken to have at the level shown. */
+/**
+ * States the data's safety requirement (what must never happen to it), and says if the level shown
+ * treats the data as a counter.
+ */
 export function neverText(text: DecideMessages, { plan, recommendation }: MeasuredGrid): string {
   const { decision } = plan;
   const { level } = recommendation.chosen ?? recommendation.leastUnsafe[0]!;
@@ -161,7 +178,7 @@ export function recommendationText(
   );
   const isOnly = standings.filter(({ ruledOutBecause }) => !ruledOutBecause).length === 1;
   const levels = tied.map(({ level }) => decisionLevelName(text, level)).join(', ');
-  const isQuickest = tied.every((one) => figures(one).p99 !== figures(chosen).p99);
+  const isQuickest = tied.every((rival) => figures(rival).p99 !== figures(chosen).p99);
   const tie = (isQuickest ? verdict.quickest : verdict.asQuick)({ levels });
   return {
     layout: layoutOf(text, outcome),
@@ -178,7 +195,10 @@ export function recommendationText(
   };
 }
 
-/** One table row per consistency level: whether it meets the requirements, what it survives and its write latency. */
+/**
+ * Returns one table row per consistency level: whether the level meets the requirements, which
+ * failures it survives, and its write latency.
+ */
 export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][] =>
   outcome.recommendation.standings.map((standing) => [
     decisionLevelName(text, standing.level),
@@ -192,7 +212,10 @@ export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][
     writeP99Text(text, outcome.plan, standing.writeP99),
   ]);
 
-/** What a reader needs to redo the steps from the grid: the hours of failure, each city's sum, and the ceilings. */
+/**
+ * Returns the notes with which a reader can reproduce the three steps from the grid: the yearly
+ * hours of each failure, each city's total downtime, and the throughput ceilings.
+ */
 export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
   const { plan, cells } = outcome;
   const { standings, chosen } = outcome.recommendation;
@@ -212,7 +235,8 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
   const cities = (chosen?.downHoursByCity ?? []).flatMap((own, i) =>
     own === null ? [] : `${siteNames(text, plan, [i])} ${hoursText(text, own)}`,
   );
-  // A level that does not finish its requests has no meaningful count of messages for one.
+  // Omit the ceiling of a level that fails to finish its requests, because its count of messages
+  // per request is meaningless.
   const ceilings = standings
     .filter((_, row) => cells[row]![0]!.availability >= SERVED)
     .map(

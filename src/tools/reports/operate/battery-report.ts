@@ -1,4 +1,7 @@
-/** The battery's first screen, and its printed report. */
+/**
+ * Builds the summary and the printed report for the battery, which is a fixed set of fault tests
+ * that is run against a layout.
+ */
 import {
   ASKED_OF_TEAM,
   checklistOf,
@@ -28,19 +31,22 @@ import type { Wording } from './wording.ts';
 
 export interface BatteryResult {
   readonly plan: BatteryPlan;
-  /** Empty until all have ended. */
+  /** The battery's runs. The list is empty until all of them have finished. */
   readonly runs: readonly BatteryRun[];
   readonly table: SurvivalTable;
   readonly goal: FailureFamily;
-  /** Undefined while it is being looked for. */
+  /**
+   * The smallest change that would improve the layout. It is null if none is needed or none was
+   * found, and undefined while the search is running.
+   */
   readonly change: ScenarioChange | null | undefined;
 }
 
-function harmText(w: Wording, one: BatteryRun): string {
+function harmText(w: Wording, run: BatteryRun): string {
   const { tests, otherRuns, loses } = w.messages.battery;
-  if (one.verdict === 'broken') return guaranteeLines(w, one.incident)[0]!;
-  const testName = { ...tests, ...otherRuns }[one.test];
-  return loses({ testName, writeCount: one.incident.kpis.lostWrites! });
+  if (run.verdict === 'broken') return guaranteeLines(w, run.incident)[0]!;
+  const testName = { ...tests, ...otherRuns }[run.test];
+  return loses({ testName, writeCount: run.incident.kpis.lostWrites! });
 }
 
 export function batterySummary(w: Wording, result: BatteryResult): SurvivalSummary {
@@ -55,7 +61,8 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
   const harmful = mostHarmfulOf(runs);
   const changeText = (): string => {
     if (change === undefined) return text.change.measuring;
-    // A system that loses writes must not be told that it needs no change.
+    // Do not say that no change is needed if a run did harm, such as losing writes, or if the runs
+    // have not finished.
     if (change === null)
       return harmful || runs.length === 0 ? '' : noChangeText(wording, table, goal);
     const { settings, promoted = [], cables = [], emptySites = [] } = change;
@@ -112,8 +119,8 @@ export function batteryReport(
     );
   });
   const answers = checklistOf(plan, runs, targets, result.table).map(
-    (one) =>
-      `${checklist.questions[one.name]} ${checklist.answers[one.answer]}. ${answerText(w, one, plan, runs)}`,
+    (item) =>
+      `${checklist.questions[item.name]} ${checklist.answers[item.answer]}. ${answerText(w, item, plan, runs)}`,
   );
   return {
     ...heading,

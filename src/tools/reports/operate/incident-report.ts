@@ -21,7 +21,10 @@ import type { Wording } from './wording.ts';
 
 const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
 
-/** What happened, most important first. The first sentence is the headline. */
+/**
+ * Returns sentences about what happened, the most important first. The first sentence is the
+ * headline.
+ */
 function findingsOf(w: Wording, incident: Incident): string[] {
   const { report } = w.messages;
   const { requests, unansweredOrInconsistent, overdue, lateAnswers, stalls, kpis, recoveryPoint } =
@@ -29,7 +32,8 @@ function findingsOf(w: Wording, incident: Incident): string[] {
   if (!hasImpact(incident))
     return [requests > 0 ? report.fine({ requestCount: requests }) : report.noRequests];
   const stalled = [...new Set(stalls.map(({ site }) => site))];
-  // The same figure as in the table of sites, so that one outage has one length.
+  // Take the outage's length from the same data as the table of sites, so that the report never
+  // gives two lengths for one outage.
   const longest = Math.max(
     0,
     ...incident.sites.flatMap(({ site, longestOutage }) =>
@@ -51,20 +55,23 @@ function findingsOf(w: Wording, incident: Incident): string[] {
   return lines.length > 0 ? lines : [report.slow({ durationText: duration(kpis.longestOutage!) })];
 }
 
-/** A line for each window, with the counts that the dashboard shows for it. */
+/**
+ * Returns a line of request counts for the whole run, and another for the named time window or the
+ * latest fault. The counts match the dashboard's.
+ */
 function windowLines(
   { messages }: Wording,
   { outcomes: { wholeRun, latestFault, namedWindow }, at }: Incident,
 ) {
   const isRepeated = namedWindow?.window.since === 0 && namedWindow.window.until === null;
-  return [wholeRun, isRepeated ? null : (namedWindow ?? latestFault)].map((one) => {
-    if (!one || one.requests + one.overdue === 0) return null;
+  return [wholeRun, isRepeated ? null : (namedWindow ?? latestFault)].map((outcomes) => {
+    if (!outcomes || outcomes.requests + outcomes.overdue === 0) return null;
     const parts = [
-      outcomeSum(messages, one),
-      messages.outcomes.answered(one.availability),
-      ...availabilityNotes(messages, one),
+      outcomeSum(messages, outcomes),
+      messages.outcomes.answered(outcomes.availability),
+      ...availabilityNotes(messages, outcomes),
     ];
-    return el('p', el('b', windowName(messages, one.window, at)), ` · ${parts.join(' · ')}`);
+    return el('p', el('b', windowName(messages, outcomes.window, at)), ` · ${parts.join(' · ')}`);
   });
 }
 
@@ -92,7 +99,8 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
     el('p', el('strong', headline)),
     findings.map((line) => el('p', line)),
     incident.harmfulPromotions.map((promotion) => el('p', promotionText(w, promotion))),
-    // Wrong answers after a promotion have their cause above, which says more than their class.
+    // Omit the general cause if it is "chosen availability" and a harmful promotion has been
+    // described above, because the promotion is the more specific explanation.
     causes.length > 0 &&
       (incident.harmfulPromotions.length === 0 || largest !== 'chosen-availability') &&
       el('p', report.mostly({ causeName: name, description })),
@@ -113,7 +121,8 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes, reasons } = w.messages;
   const { causes, countsByClass: sizes, inconsistent } = incident;
   const { anomalies } = incident.outcomes.wholeRun;
-  // Only a count of operations can open them, and a request that was never sent is none.
+  // Link a count to its operations only if all of its requests were sent. A request that was never
+  // sent has no operation to list.
   const sumOf = (some: readonly ImpactCause[]) => {
     const sent = some.flatMap(({ operations }) => operations);
     const unsent = some.reduce((sum, { notSent }) => sum + notSent, 0);
@@ -163,7 +172,10 @@ export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   return section(w.messages.report.who, table(w.messages.report.whoHeads, rows));
 }
 
-/** The most rows in an incident's timeline. Rules and alerts are dropped first, as they can come in dozens. */
+/**
+ * The maximum number of rows in an incident's timeline. Rule changes and alerts are dropped first,
+ * because there can be dozens of them.
+ */
 const ROWS_MAX = 30;
 const urgencyOf = ({ name }: Alert): number => Number(name === 'outage' || name === 'splitBrain');
 
@@ -237,7 +249,10 @@ export function timelineOf(w: Wording, incident: Incident): ReportElement {
   );
 }
 
-/** A table cell with a KPI's value, plus a symbol and a word saying whether it meets its target. */
+/**
+ * Builds a table cell with a KPI's value, and with a symbol and a word that say whether the value
+ * meets its target.
+ */
 export function kpiCell(
   { messages }: Wording,
   name: KpiName,
@@ -295,7 +310,7 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
     `${KPIS[name] === 'share' ? '≥' : '≤'}\u00a0${kpiText(name, targets[name])}`,
   ]);
   const advised = advice?.list
-    .map((one) => adviceText(w, advice.before, one))
+    .map((suggestion) => adviceText(w, advice.before, suggestion))
     .map(({ title, text }) => [el('b', title), `: ${text}`]);
   return {
     language: facts.language,

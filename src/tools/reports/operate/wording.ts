@@ -45,11 +45,14 @@ const percent = (share: number): string => `${Math.floor(share * 10_000 + 1e-7) 
 const FORMATS = { share: percent, time: duration, count };
 export const kpiText = (name: KpiName, value: number): string => FORMATS[KPIS[name]](value);
 
-const LISTED = 4;
+const MAX_LISTED = 4;
 
+/**
+ * Joins items into a list. A long list is cut short, and ends with the number of items left out.
+ */
 export function someOf({ messages }: Wording, items: readonly string[]): string {
-  if (items.length <= LISTED + 1) return list(items, messages.and);
-  return `${items.slice(0, LISTED).join(', ')} ${messages.more({ moreCount: items.length - LISTED })}`;
+  if (items.length <= MAX_LISTED + 1) return list(items, messages.and);
+  return `${items.slice(0, MAX_LISTED).join(', ')} ${messages.more({ moreCount: items.length - MAX_LISTED })}`;
 }
 
 export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: readonly string[]) =>
@@ -59,20 +62,26 @@ export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: r
   );
 
 /** Describes an intervention: its label, and the names of what it affected. */
-export function eventOf({ messages, name }: Wording, one: Intervention): [string, string[]] {
-  const set = one.kind === 'set' ? parseSetPath(one.path) : null;
+export function eventOf(
+  { messages, name }: Wording,
+  intervention: Intervention,
+): [string, string[]] {
+  const set = intervention.kind === 'set' ? parseSetPath(intervention.path) : null;
   if (set) {
-    const label = messages.events[repairsFault(one) ? 'normal' : set.what];
+    const label = messages.events[repairsFault(intervention) ? 'normal' : set.what];
     return [label, set.id ? [name(set.what === 'disk' ? 'place' : 'link', set.id)] : []];
   }
-  const label = nameOrId(messages.events, one.kind);
-  if ('fibres' in one) return [label, one.fibres.map((id) => name('link', id))];
-  if ('pairs' in one)
-    return [label, one.pairs.map((pair) => pair.map((id) => name('place', id)).join(' → '))];
-  if ('client' in one) return [label, [name('person', one.client)]];
-  if ('host' in one) return [label, [name('place', one.host)]];
-  if ('hosts' in one) return [label, one.hosts.map((id) => name('place', id))];
-  return [label, 'mode' in one ? [name('mode', one.mode)] : []];
+  const label = nameOrId(messages.events, intervention.kind);
+  if ('fibres' in intervention) return [label, intervention.fibres.map((id) => name('link', id))];
+  if ('pairs' in intervention)
+    return [
+      label,
+      intervention.pairs.map((pair) => pair.map((id) => name('place', id)).join(' → ')),
+    ];
+  if ('client' in intervention) return [label, [name('person', intervention.client)]];
+  if ('host' in intervention) return [label, [name('place', intervention.host)]];
+  if ('hosts' in intervention) return [label, intervention.hosts.map((id) => name('place', id))];
+  return [label, 'mode' in intervention ? [name('mode', intervention.mode)] : []];
 }
 
 export function suspicionText(
@@ -110,7 +119,10 @@ export function guaranteeLines(
   ];
 }
 
-/** The longest split brain, and the total time if there were more. */
+/**
+ * Describes the longest period of split brain. If there were several periods, adds a line with
+ * their total duration.
+ */
 export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): string[] {
   const periods = splitBrains.map((brain) => ({
     ...brain,
@@ -120,7 +132,7 @@ export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): stri
   if (!longest) return [];
   const { report } = w.messages;
   const { hosts, since, length } = longest;
-  const total = periods.reduce((sum, one) => sum + one.length, 0);
+  const total = periods.reduce((sum, period) => sum + period.length, 0);
   return [
     report.splitBrain({
       hosts: namesOf(w, 'place', hosts),
@@ -131,7 +143,9 @@ export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): stri
   ];
 }
 
-/** True if a request failed or was late, a site stalled, or a service had several primaries. */
+/**
+ * Returns true if a request failed or was late, a site stalled, or a service had several primaries.
+ */
 export const hasImpact = ({
   unansweredOrInconsistent,
   lateAnswers,
@@ -152,7 +166,7 @@ export function adviceText({ messages, name }: Wording, before: Incident, advice
   const joint = advice[other] > before[other] ? `, ${messages.advice.but} ` : ', ';
   const figures = `${change(helps)}${joint}${change(other)}`;
   const guaranteeNames = list(
-    givesUp.map((one) => nameOrId(messages.guarantees, one)),
+    givesUp.map((guarantee) => nameOrId(messages.guarantees, guarantee)),
     messages.and,
   );
   return {
@@ -169,8 +183,8 @@ export function adviceText({ messages, name }: Wording, before: Incident, advice
 const waitingIn = ({ messages }: Wording, { queuedRequests: requestCount }: Incident): string[] =>
   requestCount > 0 ? [messages.battery.waiting({ requestCount })] : [];
 
-export function batteryRunText(w: Wording, one: BatteryRun) {
-  const { test, failureTargets, incident, verdict } = one;
+export function batteryRunText(w: Wording, run: BatteryRun) {
+  const { test, failureTargets, incident, verdict } = run;
   const { battery, report } = w.messages;
   const places = failureTargets.map((id) => w.name('place', id));
   const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
@@ -194,7 +208,7 @@ export function batteryRunText(w: Wording, one: BatteryRun) {
           incident.violatedInvariants.length === 0 &&
           report.fine({ requestCount }),
       ];
-  const untested = verdict === 'untested' && whyUntested(one, incident);
+  const untested = verdict === 'untested' && whyUntested(run, incident);
   // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
   // named only if there are no inconsistent replies to report instead.
   const isNamed = incident.violatedGuarantees.length > 0 || incident.inconsistent === 0;
@@ -218,16 +232,16 @@ export const availabilityLegend = ({ messages }: Wording, targets: Targets): str
     longestOutage: duration(targets.longestOutage),
   });
 
-/** Names a run by its failure and what that hit. */
-function runName(w: Wording, one: BatteryRun): string {
+/** Names a run after its failure and the failure's targets. */
+function runName(w: Wording, run: BatteryRun): string {
   const { tests, otherRuns } = w.messages.battery;
-  const name = { ...tests, ...otherRuns }[one.test];
-  return one.failureTargets.length > 0 && one.test !== 'load'
-    ? `${name}, ${batteryRunText(w, one).title}`
+  const name = { ...tests, ...otherRuns }[run.test];
+  return run.failureTargets.length > 0 && run.test !== 'load'
+    ? `${name}, ${batteryRunText(w, run).title}`
     : name;
 }
 
-const CHECKED: Readonly<Record<ChecklistAnswer['name'], (value: number) => string>> = {
+const FORMAT_BY_QUESTION: Readonly<Record<ChecklistAnswer['name'], (value: number) => string>> = {
   choice: percent,
   consensus: duration,
   quorum: duration,
@@ -239,7 +253,10 @@ const CHECKED: Readonly<Record<ChecklistAnswer['name'], (value: number) => strin
   'site-loss': duration,
 };
 
-/** The answer to a readiness checklist question: the measured value, or why there is none. */
+/**
+ * Returns the answer to a question of the readiness checklist: the measured value, or the reason
+ * why there is none.
+ */
 export function answerText(
   w: Wording,
   { name, run, value, limit }: ChecklistAnswer,
@@ -272,9 +289,9 @@ export function answerText(
         p99: incident.p99 === null ? '—' : duration(incident.p99),
       }),
     );
-  const target = messages.target({ limit: CHECKED[name](limit) });
+  const target = messages.target({ limit: FORMAT_BY_QUESTION[name](limit) });
   const waiting = name === 'choice' || name === 'capacity' ? waitingIn(w, run.incident) : [];
-  const measured = `${messages.measured[name]}: ${site}${CHECKED[name](value)} (${target})`;
+  const measured = `${messages.measured[name]}: ${site}${FORMAT_BY_QUESTION[name](value)} (${target})`;
   return [[measured, ...source].join(' · '), ...loads, ...waiting].join('; ');
 }
 
@@ -284,7 +301,10 @@ const ANSWERS = { met: 'yes', missed: 'no', 'not-tested': 'unknown' } as const;
 export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAnswer['answer'] =>
   ANSWERS[overallStatusOf(answers.map(({ answer }) => ({ status: STATUSES[answer] })))];
 
-/** The result so far of a search for harmful faults: a headline, the faults found, and their effect. */
+/**
+ * Describes the result so far of a search for harmful faults: a headline, the faults that were
+ * found, and their effect.
+ */
 export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgress) {
   const { runsTried, counterexample, isOver, isUntested } = progress;
   const { break: messages, events, report } = w.messages;

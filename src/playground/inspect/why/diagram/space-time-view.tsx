@@ -81,11 +81,6 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
     related: details?.related,
     onSelect: select,
   };
-  const subjects = [
-    'latest',
-    ...(ids.length > 0 ? ['chosen'] : []),
-    ...(hasElections ? ['election'] : []),
-  ];
   const toggle = (option: string) => setOptions(toggled(options, option));
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
@@ -110,19 +105,16 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
         </div>
       )}
       <div className="st-tools">
-        {subjects.length > 1 && (
-          <label>
-            <span className="sr-only">{text.subject}</span>
-            <Select
-              value={subject}
-              options={subjects.map((option) => [option, text.subjects[option as 'latest']] as const)}
-              onChange={(next) => {
-                setSubject(next);
-                select(null);
-              }}
-            />
-          </label>
-        )}
+        <SubjectSelect
+          text={text}
+          subject={subject}
+          hasChosen={ids.length > 0}
+          hasElections={hasElections}
+          onChange={(next) => {
+            setSubject(next);
+            select(null);
+          }}
+        />
         <Zoom textContext={textContext} zoom={zoom} onZoom={setZoom} />
         <ToggleButton
           className="only-wide"
@@ -150,6 +142,33 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
       />
       <Save textContext={textContext} diagram={diagram} />
     </div>
+  );
+}
+
+/** Lets the user choose what the diagram shows. Renders nothing if there is only one choice. */
+function SubjectSelect(props: {
+  readonly text: DiagramTextContext['text'];
+  readonly subject: string;
+  readonly hasChosen: boolean;
+  readonly hasElections: boolean;
+  readonly onChange: (subject: string) => void;
+}) {
+  const { text, subject, hasChosen, hasElections, onChange } = props;
+  const subjects = [
+    'latest',
+    ...(hasChosen ? ['chosen'] : []),
+    ...(hasElections ? ['election'] : []),
+  ];
+  if (subjects.length < 2) return null;
+  return (
+    <label>
+      <span className="sr-only">{text.subject}</span>
+      <Select
+        value={subject}
+        options={subjects.map((option) => [option, text.subjects[option as 'latest']] as const)}
+        onChange={onChange}
+      />
+    </label>
   );
 }
 

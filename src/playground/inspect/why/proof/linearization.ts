@@ -52,7 +52,9 @@ export function linearizationOf(
     const last = others.at(-1);
     followers.set(
       saw,
-      last && changesValue(last) ? [...others.slice(0, -1), operation, last] : [...others, operation],
+      last && changesValue(last)
+        ? [...others.slice(0, -1), operation, last]
+        : [...others, operation],
     );
   }
   const chainFrom = (root: number): OperationChain => {

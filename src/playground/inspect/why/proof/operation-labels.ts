@@ -7,7 +7,8 @@ import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
 
 export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
 
-const kindOf = (operation: OperationRecord) => (operation.op.f === 'read' ? 'check' : writeVerb(operation));
+const kindOf = (operation: OperationRecord) =>
+  operation.op.f === 'read' ? 'check' : writeVerb(operation);
 
 export function operationLabeler(
   evidence: EvidenceContext,

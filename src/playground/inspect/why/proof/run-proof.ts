@@ -138,7 +138,10 @@ function neededIndices(
  * Builds the proof of a violation. Prefers a short proof from just the stale read, the write that it missed and the
  * write that it saw.
  */
-function shortestExplanation({ operations }: EvidenceContext, violation: FoundViolation): Explained {
+function shortestExplanation(
+  { operations }: EvidenceContext,
+  violation: FoundViolation,
+): Explained {
   const { reader, missed } = violation.cause;
   const misled = operations.get(reader ?? -1);
   const direct = [misled, operations.get(missed ?? -1), operations.get(misled?.seen?.id ?? -1)];
