@@ -1,4 +1,11 @@
-/** The steps by which the page and the command line test a layout. Each function returns what is known so far. */
+/**
+ * Coordinates the background simulations with which the page and the command line test a layout of
+ * replicas.
+ *
+ * The functions here do not wait. Each passes the tasks that it requires to `need`, which returns
+ * the results that are already available, and then it returns as much as can be computed from
+ * those. The caller calls it again when more results have arrived.
+ */
 import { FIRST_LOOK_RUNS, isGiven } from './decision/decision.ts';
 import { gridTask, planGrid, summariseCell } from './decision/grid.ts';
 import type { GridCells, GridPlan } from './decision/grid.ts';
@@ -24,7 +31,11 @@ function tablesOf(need: Need, subjects: readonly SurvivalSubject[]): SurvivalTab
 const subjectsOf = ({ decision }: GridPlan) =>
   decision.levels.map((level) => survivalSubjectOf(decision, level));
 
-/** Lost sites are tasks of their own, so that asking for costs later repeats no run. */
+/**
+ * Returns the grid's summarized cells, or null while runs are pending. The loss of a site is
+ * simulated in separate tasks, so that if the user later asks for costs, which need those runs, the
+ * other runs are not repeated.
+ */
 function cellsOf(need: Need, plan: GridPlan, runs: number): GridCells | null {
   const usual = plan.columns.filter(({ kind }) => kind !== 'siteLost').length;
   const tasks = plan.rows.flatMap(({ run, interventionsByColumn: all }) =>
@@ -44,12 +55,16 @@ function cellsOf(need: Need, plan: GridPlan, runs: number): GridCells | null {
 
 type Today = Parameters<typeof layoutChangeOf>[0];
 
-/** Ranks today's levels on the changed layout, leaving out those that cannot fit. Null until they are measured. */
+/**
+ * Adds to `change` the level that would be recommended on the changed layout. Levels that allow
+ * conflicts are left out, since they cannot win. Returns null while runs are pending.
+ */
 function withRecommended(need: Need, { plan }: Today, change: LayoutChange, runs: number) {
   const { decision } = change.plan;
   const levels = plan.decision.levels.filter((level) => isConflictFree(decision, level));
   if (levels.length === 1) return { ...change, recommended: change.standing.level };
-  // Only the user's own hours make the runs with failures count.
+  // Simulate failures only if the user gave hours of failure, because otherwise those runs do not
+  // affect the ranking.
   const after = planGrid({ ...decision, levels }, () => isGiven(decision, 'hours'));
   const tables = tablesOf(need, subjectsOf(after));
   const cells = cellsOf(need, after, runs);
@@ -59,10 +74,13 @@ function withRecommended(need: Need, { plan }: Today, change: LayoutChange, runs
 }
 
 /**
- * The first change that cures, or else the first that was tried. Undefined if there is none, and null if none yet. A cure
- * runs on all of the grid's seeds, so that applying it shows the figures that were promised.
+ * Returns the first change of layout that solves the problem, or else the first change that was
+ * tried. Returns undefined if there is no candidate, and null while runs are pending.
+ *
+ * A successful change is measured again with all seeds, so that the user sees the same figures
+ * after applying it.
  */
-function changeOf(need: Need, today: Today, runs: number) {
+function findLayoutChange(need: Need, today: Today, runs: number) {
   const isPriced = today.plan.columns.some(({ kind }) => kind === 'siteLost');
   let first: LayoutChange | undefined;
   for (const plan of layoutChangesFor(today.plan.decision, today.recommendation, isPriced)) {
@@ -79,7 +97,11 @@ function changeOf(need: Need, today: Today, runs: number) {
   return first;
 }
 
-/** With `hasFirstLooks`, early advice rests on the tables and a few seeds: first with no failure, then with all. */
+/**
+ * Compares the consistency levels of the plan `whole`, and returns the advice so far. If
+ * `hasFirstLooks` is set, preliminary advice is computed from a few seeds: first without failures,
+ * and then with all of them.
+ */
 export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasFirstLooks = false) {
   const { decision } = whole;
   const tables = tablesOf(need, subjectsOf(whole));
@@ -87,7 +109,7 @@ export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasF
     const cells = cellsOf(need, plan, runs);
     if (!cells || !tables.every(isWhole)) return null;
     const grid = { plan, cells, runs, recommendation: recommend(plan, cells, tables) };
-    const found = changeOf(need, grid, runs);
+    const found = findLayoutChange(need, grid, runs);
     const isRanked = found?.isCure && plan === whole;
     const change = isRanked ? withRecommended(need, grid, found, runs) : found;
     const remedies = remediesOf(
@@ -99,7 +121,8 @@ export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasF
       isComplete: change !== null && remedies !== null,
     };
   };
-  // The user's own hours of failure rank the levels, which takes the runs with failures.
+  // Skip the advice without failures if the user gave hours of failure, because the ranking then
+  // depends on the runs with failures.
   const calm =
     hasFirstLooks && !isGiven(decision, 'hours')
       ? adviceOf(
@@ -108,14 +131,16 @@ export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasF
         )
       : null;
   const early = hasFirstLooks ? adviceOf(whole, FIRST_LOOK_RUNS) : null;
-  // Results are printed and saved, so they wait for their change, as the command line's do.
-  const results = [adviceOf(whole, seeds), early].find((one) => one?.isComplete)?.advice ?? null;
+  // Return `results` only once the proposed change and the remedies have been measured too. Results
+  // are printed and saved, so they must be as complete as those of the command line.
+  const results = [adviceOf(whole, seeds), early].find((attempt) => attempt?.isComplete)?.advice ?? null;
   return { firstTable: tables[0]!, advice: results ?? (early ?? calm)?.advice ?? null, results };
 }
 
 /**
- * Costs and exports need `whole`, the plan with lost sites too. The results of `plan` stay until those of `whole` rest
- * on as many runs. `priced` are those of `whole`, however few their runs.
+ * Like `measureDecision`, but also measures `whole`, the plan that includes lost sites, which costs
+ * and exports need. The results of `plan` are returned until those of `whole` are based on at least
+ * as many runs. `priced` always holds the results of `whole`, however few their runs.
  */
 export function measureWithCosts(
   need: Need,
@@ -130,6 +155,7 @@ export function measureWithCosts(
     : { ...plain, priced: costed?.results ?? null };
 }
 
+/** Runs the standard failure tests (the battery) on a scenario, and returns the results so far. */
 export function measureBattery(need: Need, run: Run, goal: FailureFamily) {
   const table = tablesOf(need, [{ run, goal }])[0]!;
   const plan = need('planBattery', [run])[0]?.[0];

@@ -1,4 +1,12 @@
-/** The test of liveness: a run ends in a calm period, in which some replicas can talk freely and must get something done. */
+/**
+ * Tests the liveness of a user's protocol. The run is extended by a "calm": a period without new
+ * faults, in which a chosen group of replicas (the members) is fully connected and all other
+ * replicas are isolated. The members must complete a client's request before the calm ends or, if
+ * the challenge has no clients, elect a leader.
+ *
+ * The repairs and requests of a calm are recorded as ordinary interventions, so a failing run can
+ * be replayed.
+ */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros, ReplicaId } from '../../../engine/model.ts';
 import type { CustomState } from '../../../engine/protocol/custom/types.ts';
@@ -9,31 +17,48 @@ import type { FaultModel } from './explore/moves.ts';
 import { KEY } from './schedules.ts';
 import { isMajority } from '../../../engine/quorum.ts';
 
+/** A fault-free period at the end of a run, in which the member replicas must make progress. */
 export interface Calm {
-  /** Every crash and pause has ended by then. */
+  /** The start of the period. Every crash and pause has ended by this time. */
   readonly from: Micros;
-  /** These reach each other. Any other replica reaches nobody. */
+  /** The replicas that can reach each other. Every other replica is isolated. */
   readonly members: readonly ReplicaId[];
-  /** The protocol's longest timeout, and how many of those the members get. */
+  /** The protocol's longest timeout. */
   readonly timeout: Micros;
+  /** The length of the period, as a multiple of `timeout`. */
   readonly timeouts: number;
-  /** What clients ask for. Without clients, a leader is enough. */
+  /**
+   * The kind of write that clients request. If it is null, there are no requests, and electing a
+   * leader counts as progress.
+   */
   readonly change: FaultModel['change'];
 }
 
+/** The usual length of a calm, as a multiple of the protocol's longest timeout. */
 export const CALM_TIMEOUTS = 20;
-/** A prolonged calm must fit in the page's ten minutes. */
+/**
+ * The cap on a calm's `timeout`. It keeps even a calm from `prolonged` within the ten minutes that
+ * the page can play.
+ */
 export const TIMEOUT_MAX = 4 * SECOND;
 
-/** Split votes have no bound, so a failure counts only if it lasts this much longer. */
+/**
+ * Returns a calm that is at least five times as long. Split votes can repeat by chance any number
+ * of times, so a stall counts as a failure only if it also lasts through the longer calm.
+ */
 export const prolonged = (calm: Calm): Calm => ({
   ...calm,
-  // Code that counts ticks shows no timer as long as its election timeout.
+  // Use at least 1.2 s, because code that counts the ticks of a short timer never sets a timer as
+  // long as its real election timeout.
   timeout: Math.max(calm.timeout, 1_200_000),
   timeouts: 5 * calm.timeouts,
 });
 
-/** Read from the run itself, so that they still fit once it is shrunk. */
+/**
+ * Returns the interventions that start the calm: they connect the members, isolate the other
+ * replicas and release all held messages. They are computed from the simulation's current faults,
+ * so they stay correct after shrinking has removed some faults.
+ */
 function repairsOf(simulation: Simulation, { members }: Calm): Intervention[] {
   const { faults, scenario } = simulation;
   const at = simulation.now + 1;
@@ -70,7 +95,11 @@ function repairsOf(simulation: Simulation, { members }: Calm): Intervention[] {
   return [...releases, ...onPairs.filter((pair) => pair.pairs.length > 0)];
 }
 
-/** The patient client of each member comes first, and the other asks while that one waits. */
+/**
+ * Sends a write to each member, from its first idle client. The client with the long deadline comes
+ * first in the scenario, so the member's ordinary client is used only while that first client is
+ * waiting.
+ */
 function askMembers(simulation: Simulation, { members, change }: Calm): void {
   const { scenario, history, now } = simulation;
   const busy = new Set(
@@ -99,12 +128,13 @@ function hasProgress({ history, replicas }: Simulation, { from, members, change 
   );
 }
 
-/** How often in each timeout the calm looks for progress. */
-const CHECKS = 4;
+/** The number of times per timeout that the calm checks for progress. */
+const CHECKS_PER_TIMEOUT = 4;
 
 /**
- * Plays a calm, and returns true if nothing got done in all of it. `advance` runs the simulation to a time, and returns
- * false if the run is not to be judged further.
+ * Simulates a calm, and returns true if the members made no progress during the whole period.
+ * `advance` must run the simulation up to the given time. It can return false to abandon the test,
+ * in which case the result is false.
  */
 export function staysStuck(
   simulation: Simulation,
@@ -113,21 +143,24 @@ export function staysStuck(
 ): boolean {
   if (!advance(calm.from)) return false;
   for (const repair of repairsOf(simulation, calm)) simulation.replay(repair);
-  for (let check = 0; check < CHECKS * calm.timeouts; check++) {
-    if (check % CHECKS === 0) askMembers(simulation, calm);
-    const until = calm.from + Math.ceil(((check + 1) * calm.timeout) / CHECKS);
+  for (let check = 0; check < CHECKS_PER_TIMEOUT * calm.timeouts; check++) {
+    if (check % CHECKS_PER_TIMEOUT === 0) askMembers(simulation, calm);
+    const until = calm.from + Math.ceil(((check + 1) * calm.timeout) / CHECKS_PER_TIMEOUT);
     if (!advance(until) || hasProgress(simulation, calm)) return false;
   }
   return true;
 }
 
-/** Lets the members serve `rounds` of requests, which leaves every other replica far behind. */
+/**
+ * Lets the members serve `rounds` rounds of requests while the other replicas are isolated, so that
+ * those replicas fall far behind.
+ */
 export function keepBusy(simulation: Simulation, calm: Calm, rounds: number): void {
   simulation.runUntil(calm.from);
   for (const repair of repairsOf(simulation, calm)) simulation.replay(repair);
   simulation.runUntil(calm.from + 2 * calm.timeout);
   for (let round = 0; round < rounds; round++) {
     askMembers(simulation, calm);
-    simulation.runUntil(simulation.now + Math.ceil(calm.timeout / CHECKS));
+    simulation.runUntil(simulation.now + Math.ceil(calm.timeout / CHECKS_PER_TIMEOUT));
   }
 }

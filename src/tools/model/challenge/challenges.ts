@@ -10,11 +10,15 @@ const stage = <Id extends string>(id: Id, number: Stage, section: string) => ({
   starter: raftCourseSource(number, 'starter'),
   solution: raftCourseSource(number, 'solution'),
   runs: 12,
-  /** Of the extended Raft paper. */
+  /** The section of the extended Raft paper that this stage covers. */
   section,
 });
 
-/** In the order in which they are taught. Links name them, so an id never changes. `runs` counts the fixed ones. */
+/**
+ * The challenges for a user's own protocol, in teaching order. Shared links contain the ids, so an
+ * id must never change. `runs` is the number of fixed test runs, which are played before the search
+ * for bugs.
+ */
 export const CHALLENGES = [
   { id: 'always-answer', starter: EMPTY, solution: LOCAL, runs: 30 },
   { id: 'converge', starter: GOSSIP_STARTER, solution: GOSSIP, runs: 30 },

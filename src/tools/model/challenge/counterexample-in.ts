@@ -6,7 +6,10 @@ import { momentOf } from './play.ts';
 import { RaftSafety } from '../../../engine/measure/raft-safety.ts';
 import type { Counterexample } from './search.ts';
 
-/** The first answer that is not linearizable in any run of a user's protocol, with its cause. */
+/**
+ * Simulates any run of a user's protocol, and returns its first violation of linearizability with
+ * an explanation. Returns null if the run is linearizable.
+ */
 export function counterexampleIn(run: Run): Counterexample | null {
   const simulation = createSimulation(run, { chronicle: false });
   simulation.runUntil((run.scenario as Scenario).duration);

@@ -1,8 +1,14 @@
-/** Collects what the runs of a test gave Raft's safety properties to check, so that a pass claims no more. */
+/**
+ * Tracks which of Raft's safety properties the runs of a test really exercised, so that a pass
+ * lists only those properties.
+ */
 import { raftFailureOf } from './play.ts';
 import type { RaftProperty, RaftSafety, RaftSubject } from '../../../engine/measure/raft-safety.ts';
 
-/** Without these, a property holds for any code. */
+/**
+ * What the runs must contain for each property to be tested. For example, election safety holds
+ * trivially if no leader is ever elected.
+ */
 const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {
   'election-safety': ['leader'],
   'leader-append-only': ['leader', 'entry'],
@@ -12,6 +18,9 @@ const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {
 };
 
 export class Evidence {
+  /**
+   * The number of runs that ended at a violation which the challenge does not count as a failure.
+   */
   excusedRuns = 0;
   private readonly seen = new Set<RaftSubject>();
   private readonly properties: readonly RaftProperty[];

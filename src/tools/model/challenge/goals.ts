@@ -1,4 +1,8 @@
-/** What the challenges ask of a run. A goal returns the first failure. All but the election's read only what clients were told. */
+/**
+ * The goals that the challenges set for a user's protocol. A goal checks a finished run and returns
+ * its first failure, or undefined if the run passes. Only `keepsOneLeader` inspects the replicas'
+ * state. All other goals judge the replies that clients received.
+ */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { FoundViolation } from '../../../engine/measure/measures.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
@@ -21,13 +25,16 @@ export interface Failure {
     | 'no-leader'
     | 'stuck'
     | RaftProperty;
-  /** The request whose answer shows the failure. Absent if the replicas' declared state shows it. */
+  /**
+   * The request whose reply exposes the failure. It is absent if the failure is in the replicas'
+   * state, as reported by `raftState`.
+   */
   readonly operation?: OperationRecord;
-  /** The other requests of the proof. */
+  /** The other requests that are needed to prove the failure. */
   readonly others: readonly OperationRecord[];
   readonly violation?: FoundViolation;
   readonly raft?: RaftViolation;
-  /** The period in which nothing got done. */
+  /** For the kind `stuck`, the fault-free period in which the replicas made no progress. */
   readonly calm?: Calm;
 }
 
@@ -48,12 +55,16 @@ const violationWhere =
     };
   };
 
+/** Fails if a client received a value that no write produced. */
 export const rightValues: Goal = violationWhere(({ kind }) => kind === 'thin-air');
 export const linearizable: Goal = violationWhere(() => true);
 
 const REPAIRS = { cut: 'heal', crash: 'restart', block: 'unblock' } as const;
 
-/** The faults that may have touched a request, if each counts for `limit` after its repair. */
+/**
+ * Returns the faults that may have affected a request. A fault still counts for some time after its
+ * repair, and `limit` selects that time.
+ */
 function faultsAround(
   { run, scenario }: Simulation,
   { invokedAt }: OperationRecord,
@@ -74,17 +85,24 @@ function firstUnanswered(
   isRequired: (request: OperationRecord) => boolean,
 ): Failure | undefined {
   const operation = history.find(
-    (one) => (one.outcome === 'failed' || one.outcome === 'unknown') && isRequired(one),
+    (request) => (request.outcome === 'failed' || request.outcome === 'unknown') && isRequired(request),
   );
   return operation && { kind: 'unanswered', operation, others: [] };
 }
 
 export const alwaysAnswers: Goal = (simulation) => firstUnanswered(simulation, () => true);
 
-/** Without this, refusing everything would be a way never to be wrong. */
+/**
+ * Fails if a request that no fault affected went unanswered. Without this goal, a protocol could
+ * stay consistent by refusing every request.
+ */
 export const answersWithoutFaults: Goal = (simulation) =>
   firstUnanswered(simulation, (request) => faultsAround(simulation, request, 'grace').length === 0);
 
+/**
+ * Fails if a request went unanswered although the only faults were crashes of replicas other than
+ * the client's own.
+ */
 export const answersDespiteCrash: Goal = (simulation) =>
   firstUnanswered(simulation, (request) =>
     faultsAround(simulation, request, 'deadline').every(
@@ -93,7 +111,10 @@ export const answersDespiteCrash: Goal = (simulation) =>
     ),
   );
 
-/** No client is shown a version that its own payment replaced. Without this, a replica need store nothing. */
+/**
+ * Fails if a client sees a version that its own earlier payment replaced. Without this goal, a
+ * replica could pass without storing anything.
+ */
 export const keepsOwnWrites: Goal = ({ history }) => {
   const replacedBy = new Map<string, OperationRecord>();
   for (const operation of history) {
@@ -107,7 +128,10 @@ export const keepsOwnWrites: Goal = ({ history }) => {
   return undefined;
 };
 
-/** Reads agree once the last repair and the last write lie `GRACE` back. */
+/**
+ * Fails if two reads disagree although both began at least the grace period (normally 3 s) after
+ * the last fault, repair or write.
+ */
 export const converges: Goal = ({ run, history, scenario }) => {
   const changes = run.interventions.filter(
     (intervention) => intervention.kind !== 'invoke' || intervention.request.kind !== 'check',
@@ -118,7 +142,10 @@ export const converges: Goal = ({ run, history, scenario }) => {
   return operation && { kind: 'diverged', operation, others: [first!] };
 };
 
-/** A majority follows one leader, which has stayed in office for `GRACE`. */
+/**
+ * Fails unless, at the end of the run, a majority follows one leader that was elected at least the
+ * grace period (normally 3 s) earlier.
+ */
 export const keepsOneLeader: Goal = (simulation, { latest, leaderOfTerm }) => {
   const { now, replicas, faults, scenario } = simulation;
   const { grace } = timeLimitsOf(scenario);
@@ -126,7 +153,7 @@ export const keepsOneLeader: Goal = (simulation, { latest, leaderOfTerm }) => {
     faults.blocked.filter(([from]) => from === scenario.hosts[replica]!.id).length >
     replicas.length / 2;
   const isSettled = [...leaderOfTerm.values()].some(({ replica, term, at }) => {
-    const followers = latest.filter((one) => one?.term === term && one.role === 'follower');
+    const followers = latest.filter((state) => state?.term === term && state.role === 'follower');
     const leads = latest[replica]!.role === 'leader' && latest[replica]!.term === term;
     return (
       leads &&

@@ -1,4 +1,8 @@
-/** Plays one run of a challenge from its interventions, judges it, and shrinks it if it fails. */
+/**
+ * Simulates one test run of a user's protocol, checks it against a challenge's goals, and shrinks
+ * it if it fails. Every verdict comes from this replay of plain interventions, so anybody who opens
+ * the run sees the same failure.
+ */
 import type { Observer, ReplicaView } from '../../../engine/kernel/ports.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { ProtocolError } from '../../../engine/protocol/custom/problem.ts';
@@ -16,18 +20,26 @@ import type { RaftProperty } from '../../../engine/measure/raft-safety.ts';
 import { timeLimitsOf } from './schedules.ts';
 import type { Step } from './schedules.ts';
 
+/** A run to simulate, and the checks to apply to it. */
 export interface Trial {
-  /** Without interventions. */
+  /** The run without its interventions, which are in `steps`. */
   readonly run: Run;
   readonly steps: readonly Step[];
-  /** When the goals are judged. By default, when the last request has timed out. */
+  /**
+   * The time at which the goals are checked. By default this is when the last request's deadline
+   * has passed.
+   */
   readonly until?: Micros;
-  /** Follows `until`. */
+  /** A fault-free period to append after `until`, in which the replicas must make progress. */
   readonly calm?: Calm;
   readonly goals: readonly Goal[];
   readonly properties: readonly RaftProperty[];
 }
 
+/**
+ * The result of simulating a trial. `failure` is a missed goal or violated property, and `problem`
+ * is an error in the user's code.
+ */
 export interface Played {
   readonly run: Run;
   readonly simulation: Simulation;
@@ -49,8 +61,11 @@ function observerOf(safety: RaftSafety, replicas: () => readonly ReplicaView[]):
 }
 
 /**
- * An early stage does not ask for the rules that keep a committed entry in every later leader's log, so it excuses the
- * loss of one. It does not if the entry was never on a majority, or if a replica dropped entries for no reason.
+ * Returns the run's first violation of Raft's safety if the challenge counts it as a failure.
+ *
+ * The early stages of the Raft course do not yet require the rules that keep a committed entry in
+ * every later leader's log. So a violation of a property outside `properties` is excused. It is not
+ * excused if the entry was never on a majority, or if a replica dropped entries without a conflict.
  */
 export function raftFailureOf(safety: RaftSafety, properties: readonly RaftProperty[]) {
   const { violations, hasLostReplication } = safety;
@@ -62,6 +77,10 @@ export function raftFailureOf(safety: RaftSafety, properties: readonly RaftPrope
   return raft && ({ kind: raft.property, others: [], raft } satisfies Failure);
 }
 
+/**
+ * Simulates a trial and checks its goals. The simulation stops at the first violation of Raft's
+ * safety, or when the user's code throws.
+ */
 export function play({ run: blank, steps, until, calm, goals, properties }: Trial): Played {
   const interventions = steps.flat().toSorted((a, b) => a.at - b.at);
   const lastRequest = interventions.findLast(({ kind }) => kind === 'invoke');
@@ -80,7 +99,8 @@ export function play({ run: blank, steps, until, calm, goals, properties }: Tria
       simulation.runUntil(Math.min(to, simulation.nextAt()));
     return safety.violations.length === 0;
   };
-  // A calm adds interventions.
+  // Take the interventions from the simulation, because the fault-free period adds its own repairs
+  // and requests.
   const played = () => ({
     run: { ...run, interventions: simulation.run.interventions },
     simulation,
@@ -101,7 +121,7 @@ export function play({ run: blank, steps, until, calm, goals, properties }: Tria
   return { ...played(), failure };
 }
 
-/** When the failure shows. */
+/** Returns the time at which the failure becomes visible. */
 export function momentOf({ simulation, failure }: Omit<Played, 'safety'>): Micros {
   if (!failure?.operation) return simulation.now;
   return Math.max(...[failure.operation, ...failure.others].map(({ finishedAt }) => finishedAt));
@@ -115,14 +135,18 @@ export interface ShrinkLimits {
 const outcomeOf = ({ failure, problem }: Played): string | undefined =>
   problem ? `${problem.cause} ${problem.line}` : failure?.kind;
 
-/** The steps, with each fault on several pairs as one for each pair. */
-const byPair = (steps: readonly Step[]): Step[] =>
+/**
+ * Splits each fault on several pairs of replicas into one step per pair, so that shrinking can
+ * remove single pairs.
+ */
+const splitByPair = (steps: readonly Step[]): Step[] =>
   steps.flatMap((step): Step[] => {
     const [only] = step;
     if (step.length > 1 || !only || !('pairs' in only)) return [step];
     return only.pairs.map((pair) => [{ ...only, pairs: [pair] }]);
   });
 
+/** Merges adjacent faults of the same kind and time again, which reverses `splitByPair`. */
 function joinPairs(steps: readonly Step[]): Step[] {
   const joined: Intervention[][] = [];
   for (const step of steps) {
@@ -135,7 +159,10 @@ function joinPairs(steps: readonly Step[]): Step[] {
   return joined;
 }
 
-/** Removes steps for as long as the run fails in the same way. It stops at either limit. */
+/**
+ * Removes as many steps as possible while the run still fails in the same way, and returns the
+ * smallest failing run. It stops early if it reaches the limit on runs or on events.
+ */
 export function shrink(trial: Trial, first: Played, limits: ShrinkLimits): Played {
   let smallest = first;
   let events = 0;
@@ -147,10 +174,11 @@ export function shrink(trial: Trial, first: Played, limits: ShrinkLimits): Playe
     smallest = played;
     return true;
   };
-  // Many a stall needs no fault but the calm's own.
+  // Try without any steps first. Many stalls need no fault except the partition that the final
+  // liveness test creates itself.
   if (trial.calm && stillFails([])) return smallest;
   const earlier = trial.steps.filter(([start]) => start!.at <= momentOf(first));
   const fewer = shrinkList(stillFails(earlier) ? earlier : trial.steps, stillFails, limits.runs);
-  if (byPair(fewer).length > fewer.length) shrinkList(byPair(fewer), stillFails, limits.runs / 4);
+  if (splitByPair(fewer).length > fewer.length) shrinkList(splitByPair(fewer), stillFails, limits.runs / 4);
   return smallest;
 }

@@ -1,10 +1,18 @@
-/** The code of the Raft course. Each stage starts from the solution of the one before, with a comment at each gap. */
+/**
+ * Generates the starter code and the solution for each of the four stages of the Raft course, from
+ * one template. A stage's starter is the previous stage's solution, with a "To do" comment at each
+ * gap that the learner must fill.
+ */
 
 export type Stage = 1 | 2 | 3 | 4;
 
-/** The code of a stage's gap. `before` stands there until the stage is solved. */
+/**
+ * Returns the text for a gap that the learner fills in `stage`. That is `code` once the stage is
+ * solved, and the placeholder `before` until then. The stage's own starter also gets the `toDo`
+ * comments.
+ */
 type Gap = (stage: Stage, toDo: readonly string[], code: string, before?: string) => string;
-/** Code that a stage's starter brings. */
+/** Returns `code` from `stage` onwards, and omits it in earlier stages. */
 type From = (stage: Stage, code: string) => string;
 
 const start = (gap: Gap, from: From): string => `// Raft, with the names of the paper's figure 2.
@@ -232,7 +240,10 @@ function commitUpTo(node, index) {
 }
 `;
 
-/** Marks a line that a stage does not have. */
+/**
+ * A placeholder for code that the current stage omits. It is removed at the end, together with its
+ * line if nothing else is on it.
+ */
 const ABSENT = '\0';
 
 export function raftCourseSource(current: Stage, kind: 'starter' | 'solution'): string {

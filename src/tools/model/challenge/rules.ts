@@ -1,4 +1,7 @@
-/** For each challenge that can be passed: its fixed runs, the faults that it states, and what it asks of a run. */
+/**
+ * Defines how each solvable challenge tests a user's protocol: its fixed test runs, the faults that
+ * the search for bugs may inject, and the goals that every run must meet.
+ */
 import type { SeededRandom } from '../../../engine/dice.ts';
 import type { ChallengeId } from './challenges.ts';
 import type { FaultModel } from './explore/moves.ts';
@@ -25,24 +28,35 @@ import {
 import type { Step } from './schedules.ts';
 
 export interface ChallengeRules {
-  /** The fixed runs, and their goals. */
+  /** Draws the requests and faults of the fixed test run with the given seed. */
   readonly schedule: (dice: SeededRandom, seed: number) => readonly Step[];
+  /** The goals of the fixed runs. */
   readonly goals: readonly Goal[];
-  /** The search can delay any answer, so it checks only the goals that no delay can break. */
+  /**
+   * The goals of the searched runs. The search can delay any reply, so it checks only the goals
+   * that no delay can break.
+   */
   readonly searchGoals: readonly Goal[];
-  /** Names the goal that the search leaves out. */
+  /** The goal that only the fixed runs check, or null if the search checks every goal. */
   readonly fixedOnly: 'availability' | 'convergence' | 'election' | null;
-  /** The fewest replicas that must make progress once the faults are over. Without it, no searched run ends in a calm. */
+  /**
+   * Which replicas stay connected in the liveness test, where they must make progress after the
+   * faults end: all, or as few as a majority. If it is absent, the search does not test liveness.
+   */
   readonly calm?: 'all' | 'majority';
   readonly faults: FaultModel;
-  /** Checked at every step if the code exports `raftState`. A run that first breaks another is not judged further. */
+  /**
+   * The Raft properties to check at every step if the code exports `raftState`. A run that first
+   * violates some other property is not judged any further.
+   */
   readonly properties: readonly RaftProperty[];
+  /** Set if the code must export `raftState`. */
   readonly needsDeclaration?: true;
-  /** In the units of `Explorer.spent`. */
+  /** The work that the search may do, in the weighted event count of `Explorer.spent`. */
   readonly budget: number;
 }
 
-/** About a minute of one slow core. */
+/** A budget that takes about a minute on one slow core. */
 const FULL_BUDGET = 700_000;
 
 const PARTITIONS: FaultModel = { duplicates: false, stopped: 0, crashes: false, change: 'pay' };
@@ -68,8 +82,15 @@ const CP: ChallengeRules = {
   properties: RAFT_PROPERTIES,
   budget: FULL_BUDGET,
 };
+/**
+ * The rules for searching a protocol outside any challenge: linearizability under every kind of
+ * fault.
+ */
 export const ANY_PROTOCOL: ChallengeRules = { ...CP, faults: { ...BAD_NETWORK, crashes: true } };
-/** Before the last stage, a new leader may lack committed entries. */
+/**
+ * The rules that the first three Raft stages share. They omit the properties about committed
+ * entries, because only the last stage ensures that a new leader has them all.
+ */
 const EARLY_STAGE = {
   ...CP,
   properties: RAFT_PROPERTIES.slice(0, 3),

@@ -1,4 +1,10 @@
-/** The requests and faults that test the challenges. Random traffic rarely hits the windows in which subtle bugs show. */
+/**
+ * The scenarios and schedules (requests and faults) of the challenges' fixed test runs. Each
+ * schedule follows a script that the seed only varies, because purely random traffic rarely hits
+ * the short windows in which subtle bugs appear.
+ *
+ * Homework is graded by these runs, so a released schedule must not change.
+ */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { CITY_ACCESS, ms } from '../../../engine/scenario/common.ts';
@@ -11,20 +17,32 @@ import {
 import type { ClientRequest, Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import type { SeededRandom } from '../../../engine/dice.ts';
 
-/** A request, or a fault with its repair. Shrinking removes whole steps. */
+/**
+ * A group of interventions that shrinking keeps or removes together: a request, or a fault with its
+ * repair.
+ */
 export type Step = readonly Intervention[];
 
-/** Time for a protocol to start, for example by an election, and later to recover from a fault. */
+/**
+ * The time that a protocol gets to start up, for example to elect a leader, and later to recover
+ * from a fault.
+ */
 const GRACE = 3 * SECOND;
 const DEADLINE = SECOND;
 
-/** `DEADLINE` and `GRACE` for a run that may have been slowed. */
+/**
+ * Returns the scenario's request deadline and grace period. They are `DEADLINE` and `GRACE`, unless
+ * the run was slowed down for a protocol with long timeouts.
+ */
 export function timeLimitsOf({ clients }: Scenario) {
   const deadline = Math.min(...clients.map((client) => client.deadline));
   return { deadline, grace: (deadline / DEADLINE) * GRACE };
 }
 
-/** A client asks at most once in a round, and has its answer or gives up before the next. */
+/**
+ * The length of a round. Each client sends at most one request per round, which is answered or
+ * times out before the next round.
+ */
 const ROUND = ms(1500);
 const ROUNDS = 5;
 export const KEY = 'wallet';
@@ -34,7 +52,7 @@ const clientAt = (host: string): string =>
   mumbai.clients.find((client) => client.host === host)?.id ??
   `customer-${hostIds().indexOf(host)}`;
 
-/** Mumbai, with a client at every replica. */
+/** Returns the Mumbai scenario, extended so that every replica has a client. */
 export function challengeScenario(duration: Micros): Scenario {
   const added = hostIds()
     .filter((host) => !mumbai.clients.some((client) => client.host === host))
@@ -46,7 +64,8 @@ export function challengeScenario(duration: Micros): Scenario {
       access: CITY_ACCESS,
       deadline: DEADLINE,
     }));
-  // TCP would resend what a short partition drops, and hide that the protocol does not.
+  // Use datagrams, because TCP would resend the messages that a short partition drops, and so hide
+  // a protocol's missing retries.
   return {
     ...mumbai,
     name: 'challenge',
@@ -56,12 +75,15 @@ export function challengeScenario(duration: Micros): Scenario {
   };
 }
 
-/** The corners of a triangle of cables. */
+/** The sites of the three-replica scenario. Each has a direct cable to the other two. */
 const THREE_SITES = new Set(['nariman-point', 'bkc', 'vashi']);
-/** Long enough to be answered after a change of leader. */
-const PATIENCE = 8 * SECOND;
+/** A deadline that is long enough for a request to be answered after a change of leader. */
+const LONG_DEADLINE = 8 * SECOND;
 
-/** For the search: three or five replicas, each with a patient client besides the usual one. */
+/**
+ * Returns the scenario for the search for bugs. It has three or five replicas, and each has a
+ * second client with a long deadline.
+ */
 export function searchScenario(replicas: 3 | 5, duration: Micros): Scenario {
   const whole = challengeScenario(duration);
   const has = (site: string): boolean => replicas === 5 || THREE_SITES.has(site);
@@ -72,7 +94,7 @@ export function searchScenario(replicas: 3 | 5, duration: Micros): Scenario {
     service: 'main',
     host,
     access: CITY_ACCESS,
-    deadline: PATIENCE,
+    deadline: LONG_DEADLINE,
   }));
   return {
     ...whole,
@@ -94,7 +116,10 @@ const change = (at: Micros, host: string, kind: 'pay' | 'set', amount: number): 
 
 const roundStart = (round: number): Micros => GRACE + round * ROUND;
 
-/** Requests within a round race, follow each other closely, or are well apart. Some payments exceed the balance. */
+/**
+ * Draws one request per replica for a round. The requests are concurrent, in close succession, or
+ * well apart. Some payments exceed the balance.
+ */
 function drawRequests(dice: SeededRandom, kind: 'pay' | 'set', round: number): Step[] {
   const spread = ms(dice.oneOf([10, 40, 400]));
   return hostIds().map((host) => {
@@ -107,7 +132,10 @@ function drawRequests(dice: SeededRandom, kind: 'pay' | 'set', round: number): S
 const drawRounds = (dice: SeededRandom, kind: 'pay' | 'set'): Step[] =>
   Array.from({ length: ROUNDS }, (_, round) => drawRequests(dice, kind, round)).flat();
 
-/** A fault spares the first round. It begins before a later one, or while its messages are in flight. */
+/**
+ * Draws the start and end of a fault. It starts after the first round, either just before a round
+ * or while that round's messages are in flight.
+ */
 function drawInterval(dice: SeededRandom): readonly [Micros, Micros] {
   const first = dice.between(1, ROUNDS - 2);
   const from = roundStart(first) + ms(dice.chance(50) ? -250 : dice.integerBelow(100));
@@ -135,7 +163,7 @@ function drawCrash(dice: SeededRandom, host: string): Step {
   ];
 }
 
-/** Every client reads, once the protocol has had time to recover. */
+/** Returns one read per replica, sent after the protocol has had time to recover. */
 const finalReads = (): Step[] => hostIds().map((host) => read(roundStart(ROUNDS) + GRACE, host));
 
 export const partitionSchedule = (dice: SeededRandom): Step[] => [
@@ -144,7 +172,10 @@ export const partitionSchedule = (dice: SeededRandom): Step[] => [
   ...finalReads(),
 ];
 
-/** The replicas take turns to crash, in every other run. */
+/**
+ * Returns the host to crash. Only every second seed has a crash, so the seed is halved to give
+ * every host its turn.
+ */
 const crashingHost = (seed: number): string => hostIds()[(seed >> 1) % MUMBAI_SITES.length]!;
 
 export const partitionOrCrashSchedule = (dice: SeededRandom, seed: number): Step[] =>
@@ -152,7 +183,10 @@ export const partitionOrCrashSchedule = (dice: SeededRandom, seed: number): Step
     ? partitionSchedule(dice)
     : [...drawRounds(dice, 'pay'), drawCrash(dice, crashingHost(seed)), ...finalReads()];
 
-/** Every third run restarts all replicas at once, between two rounds. */
+/**
+ * Restarts all replicas at once between two rounds for every third seed, and otherwise draws a
+ * partition or a crash.
+ */
 export function restartSchedule(dice: SeededRandom, seed: number): Step[] {
   if (seed % 3 !== 0) return partitionOrCrashSchedule(dice, seed);
   const at = roundStart(dice.between(1, ROUNDS - 1)) - ms(100);
@@ -163,10 +197,16 @@ export function restartSchedule(dice: SeededRandom, seed: number): Step[] {
   return [...drawRounds(dice, 'pay'), ...restarts, ...finalReads()];
 }
 
-/** When a run without requests is judged: time for a few split votes after the last fault, and then `GRACE`. */
+/**
+ * The time at which a run without requests is judged. It allows for a few split votes after the
+ * last fault, followed by `GRACE`.
+ */
 export const SETTLED = 18 * SECOND;
 
-/** Cuts off one or two replicas, in half the runs only for a while. Over the seeds, that hits the first leader too. */
+/**
+ * Cuts off one or two replicas, permanently for even seeds and temporarily for odd seeds. For some
+ * seeds this includes the first leader.
+ */
 export function electionSchedule(dice: SeededRandom, seed: number): Step[] {
   const hosts = hostIds();
   const side = new Set([dice.oneOf(hosts), dice.oneOf(hosts)]);
@@ -178,8 +218,9 @@ export function electionSchedule(dice: SeededRandom, seed: number): Step[] {
 }
 
 /**
- * A write reaches only one other replica, whose client reads. Then the other three read, and hear from neither of the
- * two. A read that does not write back lets them see the older value.
+ * Draws a round in which a write reaches only one other replica, whose client then reads.
+ * Afterwards the remaining three replicas read, while the messages of the first two are blocked. If
+ * the first read did not write its value back to a majority, they return the older value.
  */
 function drawPartialWrite(dice: SeededRandom, round: number): Step[] {
   const at = roundStart(round);
@@ -204,12 +245,15 @@ function drawPartialWrite(dice: SeededRandom, round: number): Step[] {
 
 export function registerSchedule(dice: SeededRandom, seed: number): Step[] {
   if (seed % 2 === 1) return [...drawRounds(dice, 'set'), drawCrash(dice, crashingHost(seed))];
-  // A partition shows quorums that do not overlap.
+  // Include partitions, which expose quorums that do not overlap.
   if (seed % 4 === 0) return [...drawRounds(dice, 'set'), drawPartition(dice)];
   return Array.from({ length: ROUNDS }, (_, round) => drawPartialWrite(dice, round)).flat();
 }
 
-/** Gilbert and Lynch's execution: a partition that lasts, a payment on one side, and then a read on the other. */
+/**
+ * Returns the execution from Gilbert and Lynch's proof of the CAP theorem: a permanent partition, a
+ * payment on one side, and then a read on the other side.
+ */
 export function proofSchedule(dice: SeededRandom): readonly [cut: Step, payment: Step, read: Step] {
   const [payer, reader] = mumbai.clients.map(({ host }) => host);
   return [

@@ -1,4 +1,15 @@
-/** Tests a user's protocol against a challenge. The same code always gets the same result. */
+/**
+ * Tests a user's protocol against a challenge. This is the entry point of the folder. A test has
+ * these phases, and stops at the first failure:
+ * - It plays the challenge's fixed runs (`schedules.ts`).
+ * - It searches for an unsafe run until the budget is spent (`explore/explore.ts`). To test
+ *   liveness, it extends some of those runs by a "calm": a fault-free period in which the replicas
+ *   must make progress.
+ * - In the Raft course, it plays the fixed runs of the earlier stages.
+ *
+ * A failing run is replayed, shrunk and explained. The same code must always get the same result,
+ * because homework is graded by it.
+ */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { DeclaredState } from '../../../engine/protocol/custom/declaration.ts';
@@ -33,52 +44,74 @@ import { SETTLED, challengeScenario, proofSchedule, searchScenario } from './sch
 import { missesTimeLimit, slowdownOf, slowed } from './time-limits.ts';
 
 export interface SearchOptions {
-  /** Another seed searches other runs. The default is 1. */
+  /** The seed of the search, which is 1 by default. A different seed explores different runs. */
   readonly seed?: number;
-  /** Multiplies the challenge's budget. */
+  /** A factor by which the challenge's search budget is multiplied. */
   readonly effort?: number;
-  /** Leaves out the calms, the slowed runs and the earlier stages' runs, as homework that was set without them does. */
+  /**
+   * Set to skip the liveness test, the slowed-down retries and the earlier stages' fixed runs.
+   * Homework that was set without those checks is graded this way.
+   */
   readonly safetyOnly?: true;
 }
 
 export interface ChallengeInput {
   readonly challenge: ChallengeId;
-  /** Shaped like a service's settings, so that a worker knows to load the sandbox. */
+  /**
+   * The user's code. The field has the same shape as in a service's settings, which is how a worker
+   * detects that it must load the sandbox.
+   */
   readonly custom: { readonly source: string };
-  /** Without it only the fixed runs are played, which is how homework was graded before there was a search. */
+  /**
+   * The options of the search for bugs. If they are absent, only the fixed runs are played, as for
+   * homework that was set without a search.
+   */
   readonly search?: SearchOptions;
 }
 
 /** A shrunk run, and what went wrong in it. */
 export interface FailingRun extends Explanation {
   readonly run: Run;
-  /** True for a run that `safetyOnly` leaves out. */
+  /** True if the run comes from one of the checks that `safetyOnly` skips. */
   readonly isOfLiveness?: boolean;
   /** Every request of `run`, with its answer. */
   readonly requests: readonly OperationRecord[];
-  /** The first request or fault, and the moment at which the failure shows. */
+  /** The time of the first request or fault. */
   readonly from: Micros;
+  /** The time at which the failure becomes visible. */
   readonly at: Micros;
 }
 
 export interface Counterexample extends Failure, FailingRun {
-  /** For Beat CAP: the proof's other execution, which the reader's replica cannot tell from `run`. */
+  /**
+   * Only for the challenge Beat CAP: the second execution of the CAP proof, and its read. The
+   * replica that serves the read cannot distinguish that execution from `run`.
+   */
   readonly twin?: { readonly run: Run; readonly read: OperationRecord };
 }
 
-/** What a search that found nothing has covered. */
+/** Statistics on what a search tested, reported when it found no failure. */
 export interface Coverage {
   readonly runs: number;
   readonly events: number;
   readonly behaviours: number;
   readonly faults: FaultModel;
-  /** Those checked at every step: none without `raftState`, and none for which no run had anything to check. */
+  /**
+   * The Raft properties that were checked at every step. The list is empty if the code does not
+   * export `raftState`, and it omits properties that no run exercised.
+   */
   readonly properties: readonly RaftProperty[];
-  /** Runs, fixed or searched, that ended at a violation which the stage excuses. Their answers were not judged. */
+  /**
+   * The number of runs, fixed or searched, that stopped at a violation which this stage of the Raft
+   * course tolerates. Their replies were not checked.
+   */
   readonly excusedRuns: number;
-  /** How many of the searched runs ended in a calm, and the fewest replicas that had to make progress in one. */
+  /**
+   * The number of searched runs that were extended by a liveness test, and whether all replicas or
+   * as few as a majority stayed connected in it.
+   */
   readonly calms?: { readonly runs: number; readonly among: NonNullable<ChallengeRules['calm']> };
-  /** What only the fixed runs checked. */
+  /** The goal that only the fixed runs checked, if any. */
   readonly fixedOnly: ChallengeRules['fixedOnly'];
 }
 
@@ -93,14 +126,23 @@ export type ChallengeProgress =
   /** `share` is the part of the test that is done, from 0 to 1. */
   | { readonly kind: 'searching' | 'shrinking'; readonly runCount: number; readonly share: number };
 
-/** A chatty protocol must not keep the user waiting. */
+/**
+ * The limits on shrinking a failing run. The limit on events keeps the wait short even for a
+ * protocol that sends many messages.
+ */
 const FIXED_SHRINK: ShrinkLimits = { runs: 80, events: 40_000 };
 const SEARCH_SHRINK: ShrinkLimits = { runs: 400, events: 80_000 };
 const CALM_SHRINK: ShrinkLimits = { runs: 80, events: 30_000 };
-/** What the calms may cost, as a share of what the search has spent. */
+/**
+ * The work that the liveness tests may do, as a fraction of the work that the safety search has
+ * done.
+ */
 const CALM_SHARE = 0.25;
-/** About what a fixed run costs, in the search's units. */
-const FIXED_RUN = 2500;
+/**
+ * The approximate cost of one fixed run, in the units of the search's budget. It is used only to
+ * report progress.
+ */
+const FIXED_RUN_COST = 2500;
 const RUNS_PER_REPORT = 20;
 
 const runOf = (source: string, scenario: Scenario, seed: number): Run =>
@@ -123,18 +165,24 @@ function resultOf(played: Played, runCount: number, isOfLiveness = false): Chall
   return { kind: 'failed', runCount, counterexample: { ...failure!, ...failing } };
 }
 
-/** Errors that take long to show are not shrunk, since each try would take as long. */
+/**
+ * Returns false for errors that are slow to reproduce, such as exceeding a limit of the sandbox,
+ * because every attempt at shrinking would be just as slow.
+ */
 const isWorthShrinking = ({ problem }: Played): boolean =>
   !problem || ['exception', 'bad-argument', 'bad-declaration'].includes(problem.cause);
 
-/** What the declaration leaves out when a replica starts. */
+/** Returns the fields that are missing from the result of `raftState` when a replica starts. */
 function missingFields(source: string): DeclaredState['missing'] {
   const run = runOf(source, challengeScenario(0), 1);
   const { simulation } = play({ run, steps: [], until: 1, goals: [], properties: [] });
   return (simulation.replicas[0]!.state as CustomState | undefined)?.declared?.missing ?? [];
 }
 
-/** A stage with clients excuses a lost entry, and so has to see what was committed. */
+/**
+ * Returns true if `raftState` must report the log and the commit index. A Raft stage with clients
+ * needs them to decide whether a lost entry is tolerated.
+ */
 const needsCommits = ({ needsDeclaration, faults }: ChallengeRules): boolean =>
   needsDeclaration === true && faults.change !== null;
 
@@ -146,12 +194,19 @@ function declarationError(source: string, cause: ProtocolProblem['cause'], detai
   return new ProtocolError({ cause, detail, line });
 }
 
+/**
+ * Throws if a write was confirmed although `raftState` has never reported both a leader and a
+ * committed entry.
+ */
 function checkCommitsShow(source: string, played: Played, evidence: Evidence): void {
   if (hasConfirmedWrite(played) && !evidence.isTested('leader-completeness'))
     throw declarationError(source, 'empty-declaration', DECLARATION);
 }
 
-/** Those to check at every step. Throws if the code declares less than the challenge needs. */
+/**
+ * Returns the Raft properties to check at every step. Throws if `raftState` is missing or reports
+ * less than the challenge needs.
+ */
 function propertiesOf(source: string, rules: ChallengeRules): readonly RaftProperty[] {
   const { declares } = loadedSandbox().outline(source);
   if (rules.needsDeclaration && !declares)
@@ -167,7 +222,10 @@ function fixedTrial(source: string, { schedule, goals, faults }: ChallengeRules,
   return { run, steps, goals, ...(!faults.change && { until: SETTLED }) };
 }
 
-/** A slow Raft that misses a time limit is judged by the same run, slowed to fit its timeouts. */
+/**
+ * Plays a fixed run. If `mayBeSlow` is set and a protocol with long timeouts misses a time limit,
+ * the run is played again with all its times stretched, and that result counts.
+ */
 function playFixed(fixed: Trial, mayBeSlow: boolean) {
   const played = play(fixed);
   const factor = mayBeSlow && missesTimeLimit(played) ? slowdownOf(fixed.run) : 1;
@@ -176,7 +234,10 @@ function playFixed(fixed: Trial, mayBeSlow: boolean) {
   return { trial, played: play(trial) };
 }
 
-/** The stages before this one whose fixed runs differ from its own. Their faults and properties are a part of its own. */
+/**
+ * Returns the earlier Raft stages whose fixed runs differ from those of `rules`. Their faults and
+ * properties are a subset of this stage's, so correct code passes them too.
+ */
 function earlierStages(rules: ChallengeRules): ChallengeRules[] {
   const stages = Object.values(RULES).filter(({ needsDeclaration }) => needsDeclaration);
   return stages
@@ -187,12 +248,16 @@ function earlierStages(rules: ChallengeRules): ChallengeRules[] {
 const fails = ({ failure, problem }: Played): boolean =>
   failure !== undefined || problem !== undefined;
 
-/** False for a stall that ends well if the calm goes on. */
+/**
+ * Returns false if the failure is a stall that resolves when the fault-free period is prolonged.
+ * Any other failure is confirmed.
+ */
 function isConfirmed(trial: Trial, { run, failure }: Played): boolean {
   const { calm } = failure ?? {};
   if (!calm) return true;
   const steps = [run.interventions.filter(({ at }) => at <= calm.from)];
-  // It may fail otherwise first, as when the requests that pile up pass a limit of the sandbox.
+  // Accept any failure, not only a stall. For example, the requests that pile up may exceed a limit
+  // of the sandbox first.
   return fails(play({ ...trial, steps, calm: prolonged(calm) }));
 }
 
@@ -202,7 +267,10 @@ function shrunk(trial: Trial, played: Played, limits: ShrinkLimits): Played {
   return isConfirmed(trial, smallest) ? smallest : played;
 }
 
-/** Plays `fixedRuns` fixed runs, then the search, then as many fixed runs of each earlier stage. */
+/**
+ * Tests the code, yielding progress and finally the result. It plays `fixedRuns` fixed runs, then
+ * the search, and then `fixedRuns` fixed runs of each earlier Raft stage.
+ */
 export function* search(
   source: string,
   rules: ChallengeRules,
@@ -214,13 +282,13 @@ export function* search(
   const budget = options ? rules.budget * (options.effort ?? 1) : 0;
   const among = options && !options.safetyOnly ? rules.calm : undefined;
   const earlier = among ? earlierStages(rules) : [];
-  const total = (1 + earlier.length) * fixedRuns * FIXED_RUN + budget;
+  const total = (1 + earlier.length) * fixedRuns * FIXED_RUN_COST + budget;
   const evidence = new Evidence(properties);
   const cache = new EventCache();
   const done = { fixed: 0, searched: 0, spent: 0 };
   const progress = () => ({
     runCount: done.fixed + done.searched,
-    share: (done.fixed * FIXED_RUN + Math.min(budget, done.spent)) / total,
+    share: (done.fixed * FIXED_RUN_COST + Math.min(budget, done.spent)) / total,
   });
   function* report(
     trial: Trial,
@@ -273,8 +341,9 @@ export function* search(
     Object.assign(done, { searched: explorer.runs, spent: explorer.spent });
     if (explorer.runs % RUNS_PER_REPORT === 0) yield { kind: 'searching', ...progress() };
     if (!finding) continue;
-    // The verdict comes from a replay, so it holds for whoever opens the run. A replay can differ if an intervention
-    // falls in the same microsecond as the end of a delay.
+    // Replay the finding from its interventions, and report it only if it fails again, so that
+    // anybody who opens the run sees the failure. A replay can differ from the search if an
+    // intervention falls in the same microsecond as the end of a delay.
     const trial = { ...finding, goals, properties };
     const failed = sandbox.using({ cache: unsafe ? cache : calms.cache }, () => {
       const played = play(trial);
@@ -297,7 +366,10 @@ export function* search(
   yield { kind: 'passed', runCount: progress().runCount, coverage };
 }
 
-/** Plays the proof with and without the payment. The read gets the same answer in both, and that is wrong in one. */
+/**
+ * Plays the two executions of the CAP proof, with and without the payment. The read gets the same
+ * reply in both, so at least one execution must fail.
+ */
 function playProof(source: string): ChallengeResult {
   const [cut, payment, read] = proofSchedule(new SeededRandom(1));
   const run = runOf(source, challengeScenario(0), 1);
@@ -310,7 +382,7 @@ function playProof(source: string): ChallengeResult {
   if (!played) return { kind: 'passed', runCount };
   const result = resultOf(played, runCount);
   if (result.kind !== 'failed') return result;
-  const other = both.find((one) => one !== played)!;
+  const other = both.find((execution) => execution !== played)!;
   const twin = { run: other.run, read: other.simulation.history.at(-1)! };
   return { ...result, counterexample: { ...result.counterexample, twin } };
 }
@@ -328,7 +400,10 @@ function* reportingErrors(
   }
 }
 
-/** Yields progress, and last a `ChallengeResult`. The sandbox must be loaded. */
+/**
+ * Tests a user's code against a challenge. Yields progress reports, and finally a
+ * `ChallengeResult`. The sandbox must already be loaded.
+ */
 export function testChallenge({ challenge, custom: { source }, search: options }: ChallengeInput) {
   const { runs } = CHALLENGES.find(({ id }) => id === challenge)!;
   return reportingErrors(source, () =>
@@ -338,7 +413,10 @@ export function testChallenge({ challenge, custom: { source }, search: options }
   );
 }
 
-/** Like `testChallenge`, but only the search, with every kind of fault. It checks safety, and not that clients are answered. */
+/**
+ * Like `testChallenge`, but runs only the search, with every kind of fault. It checks safety, but
+ * not that clients get answers.
+ */
 export const searchProtocol = ({
   custom: { source },
   search: options = {},

@@ -1,4 +1,7 @@
-/** The starter code of the challenges, and the one solution that is not among the manual's examples. */
+/**
+ * The starter code of the challenges, and the solution of `always-answer`. The other solutions are
+ * examples in the manual.
+ */
 
 export const EMPTY = `// Five replicas run this, each with its own copy of the wallet.
 function onRequest(node, request) {

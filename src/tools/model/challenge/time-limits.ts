@@ -1,4 +1,8 @@
-/** The fixed runs' time limits suit the course's timeouts. A Raft with longer ones is slower, but no less correct. */
+/**
+ * Slows a fixed test run down for a Raft implementation with long timeouts. The runs' time limits
+ * are tuned to the timeouts in the course's starter code, but an implementation with longer
+ * timeouts is only slower, not incorrect.
+ */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Run, Scenario } from '../../../engine/scenario/types.ts';
 import { TIMEOUT_MAX } from './calm.ts';
@@ -8,7 +12,10 @@ import type { Played, Trial } from './play.ts';
 
 const COURSE_TIMEOUT = { min: ms(600), max: ms(1200) };
 
-/** How many times as long the Raft may take, by the timers that its replicas set when they start. */
+/**
+ * Returns the factor by which to stretch the run's times, judging by the timers that the replicas
+ * set when they start. It is 1 if they are no longer than the course's.
+ */
 export function slowdownOf(run: Run): number {
   const started = play({ run, steps: [], until: 1, goals: [], properties: [] });
   const timeout = longestTimer(started, TIMEOUT_MAX);
@@ -18,7 +25,7 @@ export function slowdownOf(run: Run): number {
 export const missesTimeLimit = ({ failure }: Played): boolean =>
   failure?.kind === 'unanswered' || failure?.kind === 'no-leader';
 
-/** The same requests and faults, with every time and every client's deadline multiplied. */
+/** Returns the same trial with all its times and all clients' deadlines multiplied by `factor`. */
 export function slowed(trial: Trial, factor: number): Trial {
   const { run, steps, until } = trial;
   const scenario = run.scenario as Scenario;
@@ -29,7 +36,7 @@ export function slowed(trial: Trial, factor: number): Trial {
   return {
     ...trial,
     run: { ...run, scenario: { ...scenario, clients } },
-    steps: steps.map((step) => step.map((one) => ({ ...one, at: one.at * factor }))),
+    steps: steps.map((step) => step.map((intervention) => ({ ...intervention, at: intervention.at * factor }))),
     ...(until !== undefined && { until: until * factor }),
   };
 }

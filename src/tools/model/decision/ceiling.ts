@@ -1,8 +1,15 @@
 import type { LoadPoint } from './load.ts';
 
+/**
+ * The result of a load test: the measurements in order of write rate, and the highest rate that was
+ * sustained.
+ */
 export interface Ceiling {
   readonly points: readonly LoadPoint[];
-  /** The measurement at the highest write rate that the system sustained; null if it sustained none. */
+  /**
+   * The measurement at the highest write rate that the system sustained, or null if it sustained no
+   * rate.
+   */
   readonly top: LoadPoint | null;
   /** False if the simulator hit its own limits first, so the true maximum throughput is unknown. */
   readonly isReached: boolean;

@@ -1,18 +1,26 @@
 import { cityNamed } from '../../../engine/scenario/cities.ts';
 import type { DecisionSite } from './decision.ts';
 
-/** Further words that place a data centre in India, though not on the map. */
+/**
+ * Words in a data centre's name that show that it is in India, in addition to the cities that the
+ * map knows.
+ */
 const INDIAN_WORDS = new Set(
   `india bharat भारत gurugram gurgaon manesar faridabad ghaziabad thane nashik surat vadodara gandhinagar chandigarh
   mohali bhopal raipur patna ranchi kanpur siliguri goa coimbatore madurai mysuru mysore mangaluru visakhapatnam vizag
   vijayawada thiruvananthapuram trivandrum poona bom blr hyd maa ccu pnq`.split(/\s+/),
 );
 
-/** Also recognises names such as `mumbai-dc2`, and zones such as `ap-south-1a`. An unknown place is not in India. */
+/**
+ * Returns true if a data centre is in India, judging by its name unless `inIndia` is set. It
+ * recognises names such as `mumbai-dc2` and cloud zones such as `ap-south-1a`. An unknown name
+ * counts as outside India.
+ */
 export function isInIndia({ id, inIndia }: DecisionSite): boolean {
   const words = id.toLowerCase().split(/[^\p{L}\p{M}]+/u);
   const names = [id, id.replace(/(\d)-?[a-z]\b/i, '$1'), ...words];
-  // Delhi's airport code is also a word within Spanish and Italian names.
+  // Accept Delhi's airport code, DEL, only as a prefix, because "del" is also a word in Spanish and
+  // Italian place names.
   const isDelhi = /^del(?![ \p{L}])/iu.test(id);
   return inIndia ?? (isDelhi || names.some((name) => INDIAN_WORDS.has(name) || cityNamed(name)));
 }

@@ -1,5 +1,11 @@
 /**
- * Estimates costs in rupees: prices the simulated refusals, lost writes and timeouts, scaled to the real request rate.
+ * Estimates in rupees what each consistency level costs in a year. The simulated shares of refused
+ * requests, lost writes and timed-out writes are scaled to the user's real request rate and
+ * multiplied by the user's prices, which gives a cost per hour for each failure. Those costs are
+ * weighted by the hours a year that each failure lasts.
+ *
+ * Every cost is an `Estimate` with a range, and two levels are ranked only if their ranges do not
+ * overlap.
  */
 import { sum } from 'd3-array';
 import type { DecisionInput, DecisionLevel, FailureKind } from './decision.ts';
@@ -10,9 +16,16 @@ import { isConflictFree, usesPaxos } from './placement.ts';
 import { columnHoursOf, hoursLeftFor } from './year.ts';
 import type { Crossing } from './year.ts';
 
-/** A link that flaps fails several requests at once, though a few runs may not show it. */
+/**
+ * The minimum design effect (requests per independent sample) in a storm of flapping links. Such a
+ * link fails several requests at once, even if the few simulated runs do not show that correlation.
+ */
 const STORM_DESIGN_EFFECT = 4;
 
+/**
+ * Costs in rupees, split by cause: unanswered requests, lost writes, and late refunds of timed-out
+ * payments.
+ */
 export interface OutcomeCosts {
   readonly refused: Estimate;
   readonly lost: Estimate;
@@ -20,8 +33,11 @@ export interface OutcomeCosts {
 }
 
 /**
- * The money lost in one hour of a failure. A conflict costs one level a lost write and another a missed deadline, so
- * both count only for the traffic on busy keys. The rest fares like the requests that met no rival.
+ * Returns the money lost during one hour of a failure.
+ *
+ * A conflict causes a lost write at some consistency levels and a missed deadline at others. To
+ * treat them alike, both are charged only to the share of traffic on busy keys. The remaining
+ * traffic is priced like the simulated requests that had no conflict.
  */
 export function hourCostOf(
   { decision, keyRateRatio }: GridPlan,
@@ -55,7 +71,8 @@ export function hourCostOf(
   const aRefusal = (prices.neverReturnPercent / 100) * prices.margin;
   return {
     refused: anHour(aRefusal, (site) => blended(site, site.unanswered, site.contendedUnanswered)),
-    // Writes that are destroyed with a data centre are lost once, not every hour.
+    // Leave out the writes that were destroyed with a data centre, because they are lost once and
+    // not every hour.
     lost: anHour(busy * aLostWrite, ({ lostWrites, destroyedWrites, requestsDuringFailure }) =>
       shareEstimate(
         (lostWrites - destroyedWrites) / (requestsDuringFailure || 1),
@@ -73,7 +90,10 @@ export const totalOf = ({ refused, lost, late }: OutcomeCosts): Estimate =>
 export const machineCostOf = ({ prices, sites }: DecisionInput): number =>
   12 * prices.machineMonth * sum(sites, ({ replicas }) => replicas);
 
-/** What a level's outcomes cost in a year, without its machines. */
+/**
+ * Returns what a level's refused requests, lost writes and timeouts cost in a year. The cost of
+ * machines is not included.
+ */
 export function yearLossesOf(
   plan: GridPlan,
   level: DecisionLevel,
@@ -94,17 +114,29 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: Estimate;
-  /** How it compares with the baseline. Null if their ranges overlap. */
+  /**
+   * How this level's cost compares with that of the baseline level, or null if their ranges
+   * overlap.
+   */
   readonly ranking: 'cheaper' | 'dearer' | null;
-  /** The hours of data centre isolation a year at which the ranking turns, if it does so beyond the noise. */
+  /**
+   * The hours a year of data centre isolation at which the ranking against the baseline reverses.
+   * It is null if there is no reversal beyond the sampling error.
+   */
   readonly breakEven: (Crossing & { readonly range: readonly [number, number] }) | null;
 }
 
-/** Compares the ranges as they are printed, so that a reader can see the gap between them. */
+/**
+ * Returns true if the whole range of `a` is below that of `b`. The bounds are first rounded as the
+ * report prints them, so that the reader can see the gap.
+ */
 const isCheaper = (a: Estimate, b: Estimate): boolean =>
   twoFigures(Math.round(a.high)) < twoFigures(Math.round(b.low));
 
-/** `gapAt` is how much more the rival costs, which is linear in the hours of isolation. */
+/**
+ * Finds the hours of isolation, between 0 and `most`, at which two levels cost the same. `gapAt`
+ * returns the level's cost minus the baseline's, which is linear in those hours.
+ */
 function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost['breakEven'] {
   const first = gapAt(0);
   const last = gapAt(most);
@@ -120,6 +152,7 @@ function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost
   };
 }
 
+/** Returns each level's yearly cost, compared with that of the baseline level `against`. */
 export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionLevel): YearCost[] {
   const { decision, rows } = plan;
   const { hours } = decision;

@@ -20,6 +20,10 @@ export const DECISION_LEVELS = [
 ] as const;
 export type DecisionLevel = (typeof DECISION_LEVELS)[number];
 
+/**
+ * The kinds of data that the user can choose from. `merges` is data whose concurrent updates can be
+ * merged, like a CRDT.
+ */
 export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 
 export type FailureKind =
@@ -32,9 +36,9 @@ export type FailureKind =
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
 /**
- * Assumed hours per year of each kind of failure. Partitions
- * total 5 hours, or two to three 10-minute outages a month. A data centre that is lost for good
- * is too rare to have usual hours.
+ * The assumed hours per year of each kind of failure. Partitions total 5 hours, or two to three
+ * 10-minute outages a month. The permanent loss of a data centre is too rare to have a typical
+ * figure, so it defaults to 0.
  */
 const DEFAULT_HOURS = { siteIsolated: 3, pairPartitioned: 2, slow: 10, storm: 5, siteLost: 0 };
 export const HOURS_A_YEAR = 8760;
@@ -55,7 +59,7 @@ export const DEFAULT_PRICES = {
   latePercent: 1,
   latePenalty: 100,
   machineMonth: 25_000,
-  /** What the proposed change costs to run for a year, besides its machines. */
+  /** The yearly cost of the proposed change of layout, not counting its machines. */
   changeYear: 0,
 };
 export type Prices = Readonly<typeof DEFAULT_PRICES>;
@@ -82,11 +86,14 @@ export const WITHIN_SITE_MS = 5;
 export interface DecisionSite {
   /** The data centre's name; it need not be a known city. */
   readonly id: string;
-  /** 0 if it only has clients, which then ask the nearest replicas. */
+  /**
+   * The number of replicas. It is 0 for a site that has only clients, which then use the nearest
+   * replicas.
+   */
   readonly replicas: number;
   /** Requests per second from this data centre's clients; 0 if it only hosts replicas. */
   readonly rate: number;
-  /** Overrides what the name suggests. */
+  /** Whether the data centre is in India. If it is absent, the answer is guessed from the name. */
   readonly inIndia?: boolean;
 }
 
@@ -105,16 +112,25 @@ export interface DecisionInput {
   readonly allPairs: boolean;
   /** If true, only data centres in India hold replicas. */
   readonly keepInIndia?: boolean;
-  /** The number of keys that the real traffic shares. By default each key gets a request about every 2 s. */
+  /**
+   * The number of keys over which the real traffic is spread. By default each key gets a request
+   * about every 2 s.
+   */
   readonly keys?: number;
   /** Machine capacity: a standalone machine serves `rate` requests per second at `busyPercent` utilization. */
   readonly machine: { readonly rate: number; readonly busyPercent: number };
-  /** Marks `machine` as the user's own, even if it equals the default. */
+  /** True if the user entered `machine`, even if it equals the default. */
   readonly ownMachine?: boolean;
-  /** What must be survived. Absent means any one machine, as a preference rather than a requirement. */
+  /**
+   * The kind of failure that the system must survive. If it is absent, surviving the loss of any
+   * one machine is preferred but not required.
+   */
   readonly survive?: FailureFamily;
   readonly hours: Readonly<Record<TroubleKind, number>>;
-  /** The size of the layout for which a file's `hours` were given. Those of a `DecisionInput` are derived from them. */
+  /**
+   * The size of the layout for which the user gave `hours`, if the layout has changed since. A file
+   * keeps the hours as given, whereas a `DecisionInput` has them scaled to its current layout.
+   */
   readonly hoursFor?: LayoutSize;
   readonly prices: Prices;
 }
@@ -147,15 +163,20 @@ export const DEFAULT_DECISION = {
   prices: DEFAULT_PRICES,
 } satisfies DecisionFile;
 
+/** The start and end of the failure in each simulated run. */
 export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
-/** Availability and latency are measured from here at the earliest, once the failure has been detected. */
+/**
+ * The earliest time from which availability and latency are measured. By then the failure has been
+ * detected.
+ */
 export const SETTLED_AT = 8 * SECOND;
 /**
- * When the machines of a lost data centre die. Its links fail first, at the start of the failure. If both failed at
- * once, only the writes in flight would be at risk, and a sample of the traffic would seldom have one.
+ * The time at which the machines of a lost data centre are destroyed. Its links are cut earlier, at
+ * the start of the failure. If both happened at once, only the writes in flight would be at risk,
+ * and the sampled traffic would seldom contain such a write.
  */
 export const DESTROYED_AT = 8 * SECOND;
-/** The share of its reads, and of its writes, that a city must get to count as served. */
+/** A city counts as served if at least this share of its reads, and of its writes, is answered. */
 export const SERVED = 0.5;
 export const GRID_RUN_END = 25 * SECOND;
 /** Number of seeds for a quick preliminary result. The final result uses `DECISION_RUNS` seeds. */
@@ -164,7 +185,10 @@ export const DECISION_RUNS = 20;
 
 export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ rate }) => rate);
 
-/** True if the user gave these figures. A saved file lists the defaults too, so only a difference from them tells. */
+/**
+ * Returns true if the user supplied this part of the input. A saved file also lists the defaults,
+ * so a part counts as supplied only if it differs from them, or if `ownMachine` is set.
+ */
 export const isGiven = (
   decision: Omit<DecisionInput, 'roundTripsMs'>,
   part: 'machine' | 'hours' | 'prices',
@@ -174,13 +198,17 @@ export const isGiven = (
     ([name, usual]) => (decision[part] as Readonly<Record<string, number>>)[name] !== usual,
   );
 
-/** Costs are reported unasked only to a user who gave what they rest on. */
+/**
+ * Returns true if the user supplied prices or hours of failure. Otherwise costs are reported only
+ * on request.
+ */
 export const hasOwnCosts = (decision: DecisionInput): boolean =>
   isGiven(decision, 'prices') || isGiven(decision, 'hours');
 
+/** Returns true if the partitions between each pair of data centres are simulated. */
 export const hasPairs = ({ allPairs, sites }: DecisionInput): boolean =>
   allPairs || sites.length <= DECISION_LIMITS.sitesWithPairs;
 
-/** A machine's service time per message, derived from its stated capacity. */
+/** Returns a machine's service time per message, derived from its stated capacity. */
 export const serviceMicrosOf = ({ machine }: DecisionInput): Micros =>
   Math.ceil((machine.busyPercent * SECOND) / 100 / machine.rate);

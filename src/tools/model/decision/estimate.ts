@@ -1,7 +1,7 @@
 /** Measured values with their sampling error. */
 import { sum } from 'd3-array';
 
-/** A value, and the range in which further runs would probably put it. */
+/** A measured value with its confidence interval. */
 export interface Estimate {
   readonly low: number;
   readonly value: number;
@@ -10,7 +10,11 @@ export interface Estimate {
 
 export const exactly = (value: number): Estimate => ({ low: value, value, high: value });
 
-/** Weights must not be negative. The bounds add up in full: cells share their seeds, so their errors do not cancel. */
+/**
+ * Returns the weighted sum of estimates. The weights must not be negative. The bounds are summed
+ * directly, because all measurements use the same seeds, so their errors cannot be assumed to
+ * cancel.
+ */
 export function weightedSum(parts: readonly Estimate[], weights?: readonly number[]): Estimate {
   const total = (bound: keyof Estimate) =>
     sum(parts, (part, i) => part[bound] * (weights?.[i] ?? 1));
@@ -26,8 +30,11 @@ export const difference = (a: Estimate, b: Estimate): Estimate => ({
 export const twoFigures = (value: number): number => Number(value.toPrecision(2));
 
 /**
- * A share of `samples`, with its Wilson score interval at two standard errors. A share of 0 or 1 is exact unless it is
- * `byChance`: Raft loses no write however often it is run, whereas QUORUM may only have been lucky.
+ * Returns a share that was measured on `samples` samples, with its Wilson score interval at two
+ * standard errors.
+ *
+ * A share of 0 or 1 gets no interval unless `byChance` is true. For example, Raft never loses a
+ * write however often it runs, whereas `QUORUM` may have lost none only by luck.
  */
 export function shareEstimate(value: number, samples: number, byChance: boolean): Estimate {
   if (samples === 0 || (!byChance && (value === 0 || value === 1))) return exactly(value);
@@ -37,8 +44,9 @@ export function shareEstimate(value: number, samples: number, byChance: boolean)
 }
 
 /**
- * The design effect: how many requests are worth one independent sample. Requests that fail in bursts make the runs'
- * `shares` differ by more than independent requests would.
+ * Returns the design effect: the number of requests that carry as much information as one
+ * independent sample. If requests fail in bursts, the `shares` of different runs vary more than
+ * they would for independent requests, and the result exceeds 1.
  */
 export function designEffectOf(shares: readonly number[], samplesPerRun: number): number {
   const mean = sum(shares, Number) / shares.length;

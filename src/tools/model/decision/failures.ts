@@ -1,4 +1,7 @@
-/** The failures of the grid, as interventions in a level's scenario. */
+/**
+ * Defines the failures under which each consistency level is measured, and turns each into
+ * interventions. The failures are the columns of the results grid, whose rows are the levels.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import { apart, cutOff, domainsIn } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
@@ -15,7 +18,7 @@ export interface GridColumn {
   readonly affectedSites: readonly number[];
 }
 
-/** `decide --json` prints the ids. */
+/** The prefixes of the column ids. They are visible to users, in the output of `decide --json`. */
 const ID_PREFIXES: Partial<Record<FailureKind, string>> = {
   siteIsolated: 'off',
   pairPartitioned: 'apart',
@@ -43,7 +46,10 @@ export function columnsOf(decision: DecisionInput): GridColumn[] {
   ];
 }
 
-/** `slowSite` is the data centre whose first replica the failure `slow` delays. */
+/**
+ * Returns the interventions that cause a column's failure. For the failure `slow`, the first
+ * replica of the data centre `slowSite` is delayed.
+ */
 export function interventionsOf(
   scenario: Scenario,
   { kind, affectedSites }: GridColumn,
@@ -74,7 +80,7 @@ export function interventionsOf(
     }
     case 'siteLost':
       return [
-        ...cutOff(scenario, [place], FAILURE_SPAN).filter((one) => one.kind === 'cut'),
+        ...cutOff(scenario, [place], FAILURE_SPAN).filter((intervention) => intervention.kind === 'cut'),
         ...place.hosts.map((host): Intervention => ({ kind: 'crash', at: DESTROYED_AT, host })),
       ];
   }

@@ -1,4 +1,8 @@
-/** The grid of consistency levels (rows) by failures (columns): plans each cell's runs and aggregates them. */
+/**
+ * Plans and summarizes the grid from which a consistency level is recommended. The grid has one row
+ * for each level and one column for each failure. Every cell is simulated with several seeds (see
+ * `measure.ts`), and `summariseCell` combines those runs into figures for each data centre.
+ */
 import { sum } from 'd3-array';
 import { nearestRankQuantile } from '../../../engine/measure/latency.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
@@ -26,11 +30,17 @@ export interface GridPlan {
   /** Requests per second and number of keys in each simulated run. */
   readonly requestsPerSecond: number;
   readonly keyCount: number;
-  /** A real key's request rate over a simulated key's. 1 unless the keys are busier or quieter than a run allows. */
+  /**
+   * The request rate of a real key divided by that of a simulated key. It is 1 unless the real keys
+   * are busier or quieter than a run can simulate.
+   */
   readonly keyRateRatio: number;
 }
 
-/** `isWanted` picks the failures to run. The hours of the others count as calm. */
+/**
+ * Plans the runs of the grid. `isWanted` selects the failures to simulate. The hours of the omitted
+ * failures are counted as hours without a failure.
+ */
 export function planGrid(
   decision: DecisionInput,
   isWanted: (kind: FailureKind) => boolean = () => true,
@@ -58,10 +68,14 @@ export function planGrid(
   return { decision, rows, columns, leaderSite, requestsPerSecond, keyCount, keyRateRatio };
 }
 
-/** The number of real keys: as given, or as many as the sample's keys stand for. */
+/**
+ * Returns the number of keys in the real system: the user's figure, or else the simulated number
+ * scaled up to the real request rate.
+ */
 export const realKeysOf = ({ decision, requestsPerSecond, keyCount }: GridPlan): number =>
   decision.keys ?? Math.max(1, Math.round((keyCount * totalRateOf(decision)) / requestsPerSecond));
 
+/** Returns the task that measures one row of the grid with one seed. */
 export const gridTask = (
   { decision }: GridPlan,
   { run, interventionsByColumn }: Omit<GridRow, 'level'>,
@@ -96,7 +110,10 @@ export interface SiteSummary extends Counts {
   readonly availability: number | null;
   readonly readAvailability: number | null;
   readonly writeAvailability: number | null;
-  /** What the city is judged by: `availability`, or that of its reads or writes alone if most of them fail. */
+  /**
+   * The figure by which the data centre is judged. It is `availability`, unless most reads or most
+   * writes fail, in which case it is the availability of the worse kind.
+   */
   readonly uptime: number | null;
   readonly designEffect: number;
   readonly messagesPerRequest: SiteFigures['messagesPerRequest'];
@@ -108,7 +125,10 @@ export interface SiteSummary extends Counts {
 export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
-  /** The least available data centre: its index, its `uptime`, and that figure's range across runs. */
+  /**
+   * The index of the least available data centre. The next two fields are its `uptime`, and the
+   * range of that figure across runs.
+   */
   readonly worstSite: number;
   readonly availability: number;
   readonly availabilityRange: readonly [number, number];
@@ -125,7 +145,7 @@ export function percentilesOf(ms: readonly number[]): Percentiles {
 }
 
 const countsOf = (parts: readonly Counts[]): Counts =>
-  Object.fromEntries(COUNTS.map((name) => [name, sum(parts, (one) => one[name])])) as Counts;
+  Object.fromEntries(COUNTS.map((name) => [name, sum(parts, (part) => part[name])])) as Counts;
 
 const answeredShare = (ms: readonly number[]): number | null =>
   ms.length === 0 ? null : ms.filter(Number.isFinite).length / ms.length;
@@ -182,7 +202,7 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
   };
 }
 
-/** True if some city's p99, of writes or of reads, is beyond the deadline. */
+/** Returns true if any data centre's p99 latency, of reads or of writes, exceeds the deadline. */
 export const hasLateP99 = ({ sites }: CellSummary): boolean =>
   sites.some(({ readMs, writeMs }) => readMs.p99 === Infinity || writeMs.p99 === Infinity);
 

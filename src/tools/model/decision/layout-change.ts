@@ -1,4 +1,11 @@
-/** The smallest change of layout with which a level survives more, and what it costs and saves. */
+/**
+ * Proposes the smallest change of layout (how many replicas each data centre has) with which a
+ * consistency level survives more failures, and computes what the change costs and saves.
+ *
+ * Candidates come from quorum arithmetic. They use the sites that have replicas first, then the
+ * user's sites without replicas, and last an invented witness site. Each candidate is a grid with a
+ * single row, which the caller simulates and passes to `layoutChangeOf`.
+ */
 import { sum } from 'd3-array';
 import { distanceToNewSite, isCureOf, tolerantSizesOf } from '../survival/layouts.ts';
 import { DEFAULT_GOAL, goalStatusOf } from '../survival/table.ts';
@@ -19,10 +26,16 @@ import { standingOf } from './standing.ts';
 import type { LevelRanking } from './standing.ts';
 import { hoursLeftFor, hoursOfLayout, layoutSizeOf } from './year.ts';
 
-/** The most seeds with which a change is tried, so that the search adds little to the grid's time. */
+/**
+ * The most seeds with which a candidate change is simulated. It is small so that trying changes
+ * adds little to the total time.
+ */
 export const LAYOUT_CHANGE_RUNS = 4;
 
-/** Adds an empty last site, as far from each site as that site's median neighbour with replicas. */
+/**
+ * Appends a new site without replicas or clients. Its distance to each existing site is the median
+ * distance from that site to the other sites with replicas.
+ */
 function withWitness(decision: DecisionInput): DecisionInput {
   const { sites, roundTripsMs } = decision;
   const hosting = sites.filter((site) => site.replicas > 0);
@@ -30,7 +43,8 @@ function withWitness(decision: DecisionInput): DecisionInput {
     (name) => !sites.some((site) => foldedName(site.id) === foldedName(name)),
   )!;
   const trips = roundTripsMs.map((row, i) => {
-    // A site with clients alone says nothing about where a replica may be, so it counts only if there is no other.
+    // Estimate the distance from the sites with replicas. Client-only sites do not indicate where
+    // replicas can be hosted, so they are used only as a fallback.
     const toReplicas = row.filter((_, j) => j !== i && sites[j]!.replicas > 0);
     return distanceToNewSite(toReplicas.length > 0 ? toReplicas : row.toSpliced(i, 1));
   });
@@ -48,7 +62,10 @@ function withWitness(decision: DecisionInput): DecisionInput {
   };
 }
 
-/** The sites without replicas, the nearest first. Data that is all in India stays there. */
+/**
+ * Returns the sites without replicas that could host some, nearest first. If all replicas are in
+ * India, only sites in India qualify.
+ */
 function spareSitesOf(decision: DecisionInput): number[] {
   const { sites, roundTripsMs } = decision;
   const order = canonicalOrderOf(decision);
@@ -65,7 +82,11 @@ const isWithinLimits = ({ sites, hours }: DecisionInput): boolean =>
   sum(sites, ({ replicas }) => replicas + 1) <= DECISION_LIMITS.nodes &&
   sum(Object.values(hours), Number) <= HOURS_A_YEAR;
 
-/** Plans `level` on the changed layout, which takes `spares` in order before a new site. Null if it needs no change, or if none would help it. */
+/**
+ * Plans the runs that measure `level` on a changed layout. The change uses the sites in `spares`,
+ * in order, before it adds a new site. Returns null if the level needs no change, or if no change
+ * would help.
+ */
 export function planLayoutChange(
   decision: DecisionInput,
   level: DecisionLevel,
@@ -97,7 +118,11 @@ export function planLayoutChange(
   return isDurable && isWithinLimits(layout) ? planGrid(layout, () => isPriced) : null;
 }
 
-/** The changes worth measuring, in order: the recommended level's, and unless it meets the goal, those of the nearest. */
+/**
+ * Returns the changes of layout that are worth simulating, in order of preference. Changes for the
+ * recommended level come first. If that level misses the survival goal, changes for the levels that
+ * come closest follow.
+ */
 export function layoutChangesFor(
   decision: DecisionInput,
   { chosen, standings }: Recommendation,
@@ -105,7 +130,7 @@ export function layoutChangesFor(
 ): GridPlan[] {
   const isMet = chosen && goalStatusOf(chosen.survival, decision.survive) === 'met';
   const spares = spareSitesOf(decision);
-  // A site is invented only after the user's own two nearest have been tried.
+  // Invent a new site only after trying the user's two nearest spare sites.
   const choices = [spares, spares.slice(1), []];
   return [...new Set([chosen ?? [], isMet ? [] : nearestFirst(standings, decision.survive)].flat())]
     .filter(({ level }) => isConflictFree(decision, level))
@@ -123,22 +148,39 @@ export interface LayoutChange {
   readonly plan: GridPlan;
   readonly row: readonly CellSummary[];
   readonly standing: LevelRanking;
-  /** True if the runs confirm it: the level fits, meets the goal, and survives more. */
+  /**
+   * True if the simulation confirms that the change works: the level meets the requirements and the
+   * survival goal, and survives more than before.
+   */
   readonly isCure: boolean;
-  /** Rupees a year: to run it, and saved on unanswered requests and late reversals. */
+  /** The extra cost of running the changed layout, in rupees a year. */
   readonly yearlyCost: number;
+  /** The saving on unanswered requests and late refunds, in rupees a year. */
   readonly yearlySaving: Estimate;
-  /** (saving − cost) / cost. Null without the user's own prices, or if it costs nothing. */
+  /**
+   * The return, (saving − cost) / cost. It is null if the user gave no prices, or if the change
+   * costs nothing.
+   */
   readonly returnOnCost: number | null;
-  /** The hours a year with a site lost from which the saving covers the cost. Null if it never does. */
+  /**
+   * The hours a year that a site must be lost for the saving to cover the cost, or null if it never
+   * does.
+   */
   readonly paysFromLostHours: number | null;
-  /** The level that is recommended once the change is applied. Absent until it is measured. */
+  /**
+   * The level that would be recommended for the changed layout. It is absent until all levels have
+   * been measured on that layout.
+   */
   readonly recommended?: DecisionLevel;
 }
 
-/** Long enough that the rounding of hours does not tilt the saving's slope. */
+/**
+ * The span of hours over which the saving per hour is computed. It is long enough that the rounding
+ * of hours does not distort the result.
+ */
 const SLOPE_HOURS = 100;
 
+/** Evaluates a simulated change of layout against the current layout, `today`. */
 export function layoutChangeOf(
   today: {
     readonly plan: GridPlan;
@@ -172,7 +214,8 @@ export function layoutChangeOf(
   const yearlyCost =
     machineCostOf(plan.decision) - machineCostOf(today.plan.decision) + prices.changeYear;
   const known = today.recommendation.standings[levels.indexOf(level)]!.survival;
-  // From one hour on, because with none the hours may be the defaults, which do not grow with the layout.
+  // Measure the slope from 1 hour, not from 0. With 0 hours the input may equal the default hours,
+  // which are not scaled with the layout.
   const perHour = (savingAt(1 + SLOPE_HOURS).value - savingAt(1).value) / SLOPE_HOURS;
   const lostHours = Math.max(0, 1 + (yearlyCost - savingAt(1).value) / perHour);
   return {

@@ -19,7 +19,7 @@ const BISECTIONS = 4;
 const FROM = 3 * SECOND;
 const TO = 7 * SECOND;
 /** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
-const LOOK_EVERY: Micros = 1999;
+const SAMPLE_INTERVAL: Micros = 1999;
 /**
  * The utilisation at which a machine counts as overloaded. Below it, missed deadlines may only mean that the load test
  * has too few clients.
@@ -30,16 +30,23 @@ export interface LoadPoint {
   /** Writes sent per second. `answered` is the number per second answered within the deadline. */
   readonly offered: number;
   readonly answered: number;
+  /** True if at least 99% of the writes were answered within the deadline. */
   readonly holds: boolean;
   /** The p99 latency of the answered writes, in ms. */
   readonly p99: number | null;
-  /** These describe the busiest machine: its data centre, its number there (from 1) and its utilization. */
+  /**
+   * The data centre of the busiest machine. `replica` is that machine's number there, from 1, and
+   * `busy` is its utilization.
+   */
   readonly site: number;
   readonly replica: number;
   readonly busy: number;
 }
 
-/** Simulates a consistency level at `offered` writes per second. Null if that exceeds the simulator's limits. */
+/**
+ * Simulates a consistency level at `offered` writes per second. Returns null if that rate exceeds
+ * the simulator's limits.
+ */
 function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number): LoadPoint | null {
   const { sites, deadline } = decision;
   const total = sum(sites, ({ rate }) => rate);
@@ -68,7 +75,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   if (!resolveScenario(run).ok) return null;
   const simulation = createSimulation(run, { measured: false });
   const working = simulation.scenario.hosts.map(() => 0);
-  for (let at = FROM; at < TO; at += LOOK_EVERY) {
+  for (let at = FROM; at < TO; at += SAMPLE_INTERVAL) {
     simulation.runUntil(at);
     simulation.queues.forEach((length, host) => (working[host]! += Math.min(1, length)));
   }
@@ -76,10 +83,11 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const sent = simulation.history.filter(({ invokedAt }) => invokedAt >= FROM);
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
-  const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // Requests that a client gave up early to send its next one. They mean too few clients, not overload.
+  const busy = Math.max(...working) / Math.ceil((TO - FROM) / SAMPLE_INTERVAL);
+  // Find the requests that a client abandoned early in order to send its next request. They
+  // indicate too few clients, not overload.
   const cutShort = sent.filter(
-    (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
+    (request) => request.outcome === 'unknown' && request.deadline - request.invokedAt < deadline,
   );
   const holds = share >= IN_TIME;
   if (!holds && busy < SATURATED && answered.length + cutShort.length >= IN_TIME * sent.length)
@@ -98,6 +106,10 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   };
 }
 
+/**
+ * Searches for the highest sustainable write rate, and yields each measurement. It doubles the rate
+ * until the level cannot keep up, and then bisects.
+ */
 export function* measureLoad({
   decision,
   level,

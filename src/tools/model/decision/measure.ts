@@ -1,7 +1,11 @@
 /**
- * Measures one consistency level and seed under several failures. The measurer nearly doubles the cost of a run, so it is
- * attached only where stale reads cannot be counted without it. All other figures come from the history and the replicas'
- * final state.
+ * Simulates one consistency level with one seed under several failures, and extracts each data
+ * centre's latency, availability and anomalies. The failures are simulated as branches of one run,
+ * which share its beginning.
+ *
+ * The engine's `Measurer` nearly doubles the cost of a run, so it is attached only where stale
+ * reads cannot be counted without it. All other figures come from the history of requests and the
+ * replicas' final state.
  */
 import { sum } from 'd3-array';
 import { LinearizabilityChecker } from '../../../engine/checker/linearizability.ts';
@@ -26,10 +30,14 @@ export interface SiteFigures {
   /** The latency in ms of each read between `settledAtOf` and the end of the failure; Infinity if unanswered. */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
-  /** Of those requests: the unanswered ones, and the writes among them whose outcome is unknown. */
+  /** The number of those reads and writes that were not answered. */
   readonly unanswered: number;
+  /** The number of unanswered writes whose outcome is unknown. */
   readonly timedOutWrites: number;
-  /** The same for the requests that met a rival for their key. */
+  /**
+   * The number of those reads and writes that conflicted with another request for the same key. The
+   * next two fields count the unanswered requests and the timed-out writes among them.
+   */
   readonly contended: number;
   readonly contendedUnanswered: number;
   readonly contendedTimeouts: number;
@@ -42,9 +50,12 @@ export interface SiteFigures {
   readonly lostWrites: number;
   /** Double spends: successful writes based on the same version as another successful write. */
   readonly doubledWrites: number;
-  /** Of the lost writes, those that only a destroyed data centre held. */
+  /** The number of lost writes that were stored only in a destroyed data centre. */
   readonly destroyedWrites: number;
-  /** For each replica, the messages that it processes for an average request. Counted only with no failure. */
+  /**
+   * For each replica, the number of messages that it processes for an average request. It is
+   * counted only in runs without a failure.
+   */
   readonly messagesPerRequest: readonly number[];
 }
 
@@ -63,7 +74,10 @@ export interface GridTask {
   readonly interventionsByColumn: readonly (readonly Intervention[])[];
 }
 
-/** The lost writes: acknowledged writes from which no replica's final version descends. */
+/**
+ * Returns the lost writes: acknowledged writes that are not an ancestor of any replica's final
+ * version.
+ */
 function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
@@ -93,6 +107,10 @@ function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally):
   );
 }
 
+/**
+ * Returns the ids of the double spends: writes that were based on the same version as an earlier
+ * successful write.
+ */
 function doubledIn(history: readonly OperationRecord[]): Set<OperationId> {
   const checker = new LinearizabilityChecker();
   const doubled = new Set<OperationId>();
@@ -114,22 +132,27 @@ function outageMsOf(requests: readonly OperationRecord[]): number {
   return longest / 1000;
 }
 
-export const latencyMsOf = (one: OperationRecord): number =>
-  isServed(one) ? (one.finishedAt - one.invokedAt) / 1000 : Infinity;
+export const latencyMsOf = (request: OperationRecord): number =>
+  isServed(request) ? (request.finishedAt - request.invokedAt) / 1000 : Infinity;
 
 const hasMergingKeys = ({ services }: Scenario): boolean =>
   Object.values(services['main']!.keys ?? {}).some(({ join }) => join);
 
 /**
- * True if two writes can build on the same version. A read can then lack a confirmed write although it missed no newer
- * one, and only the measurer knows whether that write was already lost. Raft and `SERIAL` put all writes in one order.
+ * Returns true if two writes can be based on the same version. A read can then miss a confirmed
+ * write without being behind, and only the `Measurer` knows whether that write had already been
+ * lost. This cannot happen under Raft or `SERIAL`, which put all writes in one order.
  */
 function canFork(scenario: Scenario): boolean {
   const { dynamo, write } = scenario.services['main']!;
   return dynamo !== undefined && write !== 'SERIAL' && !hasMergingKeys(scenario);
 }
 
-/** The reads that lack a write which was confirmed before they began. Each write adds 1 to a counter that merges. */
+/**
+ * Returns the ids of the stale reads: reads that miss a write which was confirmed before they
+ * began. For mergeable data, each write adds 1 to a counter, so a read is stale if its value is
+ * below the number of confirmed writes.
+ */
 function staleIn(simulation: Simulation): Set<OperationId> {
   const { history, scenario } = simulation;
   const measurer = simulation.observer(Measurer);
@@ -148,11 +171,14 @@ function staleIn(simulation: Simulation): Set<OperationId> {
 }
 
 const isRead = ({ op }: OperationRecord): boolean => op.f === 'read';
-const isMiss = (one: OperationRecord): boolean => !isServed(one);
-const isTimedOutWrite = (one: OperationRecord): boolean =>
-  !isRead(one) && one.outcome === 'unknown';
+const isMiss = (request: OperationRecord): boolean => !isServed(request);
+const isTimedOutWrite = (request: OperationRecord): boolean =>
+  !isRead(request) && request.outcome === 'unknown';
 
-/** Reads and writes weigh half each, whatever the run happened to draw. */
+/**
+ * Returns, for each replica, the number of messages that it processes for an average request. Reads
+ * and writes get half the weight each, whatever their actual mix in this run.
+ */
 function workOf(
   requests: readonly OperationRecord[],
   { requestsByReplica }: MessageTally,
@@ -167,7 +193,11 @@ function workOf(
   return requestsByReplica.map((ids) => sum(ids, (id) => weights.get(id) ?? 0));
 }
 
-/** Leaves time for two elections, as far as that leaves requests to count. RTO measures the election itself. */
+/**
+ * Returns the time from which latency and availability are measured. It allows for two elections
+ * after the failure, provided that enough of the failure remains to measure. The election's own
+ * duration is reported separately, as the recovery time (RTO).
+ */
 function settledAtOf({ services, clients }: Scenario): Micros {
   const elected = FAILURE_SPAN.from + 2 * (services['main']!.raft?.electionTimeoutMax ?? 0);
   const latest =
@@ -179,11 +209,11 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
   const { history, scenario, replicas } = simulation;
   const tally = simulation.observer(MessageTally)!;
   const merges = hasMergingKeys(scenario);
-  const isDestroyed = (one: OperationRecord): boolean =>
-    !replicas[one.replica]!.up &&
-    !isRead(one) &&
-    one.outcome === 'ok' &&
-    !tally.replicatedOffSite.has(one.id);
+  const isDestroyed = (request: OperationRecord): boolean =>
+    !replicas[request.replica]!.up &&
+    !isRead(request) &&
+    request.outcome === 'ok' &&
+    !tally.replicatedOffSite.has(request.id);
   const settledAt = settledAtOf(scenario);
   const stale = staleIn(simulation);
   // Skip the register checks for a CRDT: its updates have no total order and do not overwrite each other.
@@ -192,25 +222,26 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
   const ofSite = (site: number): SiteFigures => {
     const all = history.filter(({ place }) => place === site);
     const exposed = all.filter(({ invokedAt }) => isDuring(invokedAt));
-    const settled = exposed.filter((one) => one.invokedAt >= settledAt && isDuring(one.deadline));
+    const settled = exposed.filter((request) => request.invokedAt >= settledAt && isDuring(request.deadline));
     const contended = settled.filter(({ id }) => tally.contendedOperations.has(id));
     const destroyedWrites = all.filter(isDestroyed).length;
-    // Answered reads do not end an outage of writes.
+    // If only reads were answered, measure the outage on the writes alone, so that answered reads
+    // do not hide it.
     const isReadOnly = settled.some(isServed) && settled.filter(isServed).every(isRead);
-    const count = (is: (one: OperationRecord) => unknown): number => exposed.filter(is).length;
+    const count = (is: (request: OperationRecord) => unknown): number => exposed.filter(is).length;
     return {
       readMs: settled.filter(isRead).map(latencyMsOf),
-      writeMs: settled.filter((one) => !isRead(one)).map(latencyMsOf),
+      writeMs: settled.filter((request) => !isRead(request)).map(latencyMsOf),
       unanswered: settled.filter(isMiss).length,
       timedOutWrites: settled.filter(isTimedOutWrite).length,
       contended: contended.length,
       contendedUnanswered: contended.filter(isMiss).length,
       contendedTimeouts: contended.filter(isTimedOutWrite).length,
-      outageMs: outageMsOf(isReadOnly ? all.filter((one) => !isRead(one)) : all),
+      outageMs: outageMsOf(isReadOnly ? all.filter((request) => !isRead(request)) : all),
       requestsDuringFailure: exposed.length,
-      answeredReads: count((one) => isRead(one) && isServed(one)),
+      answeredReads: count((request) => isRead(request) && isServed(request)),
       staleReads: count(({ id }) => stale.has(id)),
-      lostWrites: destroyedWrites + count((one) => lost.has(one) && !isDestroyed(one)),
+      lostWrites: destroyedWrites + count((request) => lost.has(request) && !isDestroyed(request)),
       doubledWrites: count(({ id }) => doubled.has(id)),
       destroyedWrites,
       messagesPerRequest: isCalm ? workOf(exposed, tally) : [],
@@ -224,14 +255,19 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
 }
 
 /**
- * A run goes on after its failure so that the replicas converge. That is quick if messages were only delayed, and a
- * lost data centre never comes back.
+ * Returns the time at which a run ends. A run continues after its failure so that the replicas can
+ * converge. One second is enough if messages were only delayed. No time is needed after the loss of
+ * a data centre, which never recovers.
  */
 function endOf(failure: readonly Intervention[]): Micros {
   if (failure.some(({ kind }) => kind === 'crash')) return FAILURE_SPAN.to;
   return failure.every(({ kind }) => kind === 'set') ? FAILURE_SPAN.to + SECOND : GRID_RUN_END;
 }
 
+/**
+ * Simulates one row of the grid with one seed, and yields the figures for each failure in the order
+ * of the columns.
+ */
 export function* measureFailures({
   run,
   siteCount,

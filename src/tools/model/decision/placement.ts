@@ -1,11 +1,15 @@
-/** Where clients, leaders and quorums are, by arithmetic on the data centres alone. */
+/**
+ * Computes where clients connect, where Raft's leader is placed, and which data centres can form a
+ * quorum alone. It uses only arithmetic on the user's input, without simulation.
+ */
 import { sum } from 'd3-array';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { replicasNeededBy } from '../survival/layouts.ts';
 
 /**
- * The data centres' indices, sorted by what they are rather than by how they were listed. Random draws and ties follow
- * this order, so renaming or reordering the list changes no result.
+ * Returns the data centres' indices, sorted by their traffic, replicas and distances instead of by
+ * their position in the list. Random draws and tie-breaks follow this order, so renaming or
+ * reordering the data centres changes no result.
  */
 export function canonicalOrderOf({ sites, roundTripsMs: trips }: DecisionInput): number[] {
   const bySize = (a: number, b: number): number =>
@@ -16,11 +20,14 @@ export function canonicalOrderOf({ sites, roundTripsMs: trips }: DecisionInput):
       .flatMap((i) => [row[i]!, sites[i]!.rate, sites[i]!.replicas]),
   );
   return [...sites.keys()].toSorted(
-    (a, b) => bySize(a, b) || (traits[a]!.map((one, i) => one - traits[b]![i]!).find(Boolean) ?? 0),
+    (a, b) => bySize(a, b) || (traits[a]!.map((trait, i) => trait - traits[b]![i]!).find(Boolean) ?? 0),
   );
 }
 
-/** For each data centre, the one that its clients ask: itself, or the nearest one if it has no replica. */
+/**
+ * Returns, for each data centre, the index of the data centre that serves its clients. That is the
+ * same data centre if it has replicas, and otherwise the nearest data centre with replicas.
+ */
 export function homeSitesOf(decision: DecisionInput): number[] {
   const { sites, roundTripsMs: trips } = decision;
   const hosting = canonicalOrderOf(decision).filter((i) => sites[i]!.replicas > 0);
@@ -29,14 +36,20 @@ export function homeSitesOf(decision: DecisionInput): number[] {
   );
 }
 
-/** The data centres whose replicas take requests, the busiest first. The others with replicas are witnesses. */
+/**
+ * Returns the data centres whose replicas receive clients' requests, busiest first. Any other data
+ * centre with replicas is only a witness.
+ */
 export function servingSitesOf(decision: DecisionInput): number[] {
   const homes = homeSitesOf(decision);
   const active = canonicalOrderOf(decision).filter((i) => decision.sites[i]!.rate > 0);
   return [...new Set(active.map((i) => homes[i]!))];
 }
 
-/** The data centre in which a Raft leader gives the lowest mean write latency. Never a witness. */
+/**
+ * Returns the data centre in which a Raft leader gives the lowest mean write latency. Data centres
+ * that serve no clients are not considered.
+ */
 export function leaderSiteOf(decision: DecisionInput): number {
   const { sites, roundTripsMs: trips } = decision;
   const homes = homeSitesOf(decision);
@@ -53,7 +66,10 @@ export function leaderSiteOf(decision: DecisionInput): number {
 
 export const usesPaxos = (level: DecisionLevel): boolean => level.endsWith('SERIAL');
 
-/** True if concurrent writes cannot overwrite each other: they merge, or each key's writes have one order. */
+/**
+ * Returns true if concurrent writes cannot overwrite each other, because they are merged or because
+ * each key's writes are totally ordered.
+ */
 export function isConflictFree(decision: DecisionInput, level: DecisionLevel): boolean {
   if (level === 'LOCAL_SERIAL') return servingSitesOf(decision).length === 1;
   return decision.data === 'merges' || level === 'RAFT' || level === 'SERIAL';
@@ -65,13 +81,19 @@ const neededBy = ({ sites }: DecisionInput, level: DecisionLevel): number =>
     sum(sites, ({ replicas }) => replicas),
   );
 
-/** The data centres that can confirm a write which no other one holds. Losing one of them loses such writes. */
+/**
+ * Returns the data centres that can confirm a write before any other data centre has it. Losing
+ * such a data centre loses those writes.
+ */
 export const soleHoldersOf = (decision: DecisionInput, level: DecisionLevel): number[] =>
   servingSitesOf(decision)
     .filter((i) => decision.sites[i]!.replicas >= neededBy(decision, level))
     .toSorted((a, b) => a - b);
 
-/** True if a write can be confirmed while only one replica has it, so that one dead disk loses it. */
+/**
+ * Returns true if a write can be confirmed while only one replica has it, so that a single failed
+ * disk loses the write.
+ */
 export function isConfirmedByOneReplica(decision: DecisionInput, level: DecisionLevel): boolean {
   if (level !== 'LOCAL_QUORUM' && level !== 'LOCAL_SERIAL') return neededBy(decision, level) === 1;
   return servingSitesOf(decision).some((i) => decision.sites[i]!.replicas === 1);

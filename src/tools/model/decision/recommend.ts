@@ -1,4 +1,11 @@
-/** Recommends a consistency level: of those that fit, the one that meets the goal, survives most and is quickest. */
+/**
+ * Recommends a consistency level from the simulated grid of levels and failures.
+ *
+ * Only levels that meet every requirement are eligible. They are narrowed down by these
+ * preferences, in order: meeting the survival goal, a p99 write latency within the deadline, fewer
+ * hours of downtime (only if the user gave hours of failure), and surviving more kinds of failure.
+ * The remaining level with the lowest write latency wins.
+ */
 import { sum } from 'd3-array';
 import { goalStatusOf, passCountOf } from '../survival/table.ts';
 import type { FailureFamily, SurvivalTable } from '../survival/table.ts';
@@ -14,56 +21,77 @@ export interface Recommendation {
   /** Each consistency level's assessment, in the order of the grid's rows. */
   readonly standings: readonly LevelRanking[];
   readonly chosen: LevelRanking | null;
-  /** The other levels that did as well, so that latency decided. */
+  /** The other levels that did equally well on every preference, and lost only on latency. */
   readonly tied: readonly LevelRanking[];
-  /** The level that wins after the smallest change in the assumed hours of one kind of failure, if any does. */
+  /**
+   * The level that would win after the smallest change in the assumed hours of one kind of failure,
+   * or null if no such change alters the result.
+   */
   readonly closestRival: (Crossing & { readonly level: DecisionLevel }) | null;
-  /** The most available level that lacks only the guarantee. Null unless it is more available than the chosen one. */
+  /**
+   * The most available level that was ruled out only because it can lose writes. It is null unless
+   * that level is more available than the chosen level.
+   */
   readonly mostAvailableUnsafe: LevelRanking | null;
-  /** If no consistency level meets the requirements: the two that come nearest, the best first. */
+  /**
+   * If no consistency level meets the requirements, the two levels that come closest, best first.
+   */
   readonly leastUnsafe: readonly LevelRanking[];
 }
 
 const MINUTE = 1 / 60;
 
-/** The hours of failure are only assumptions, so a level must be better by 20% and a minute, and beyond the noise. */
-const beats = ({ downHours: own }: LevelRanking, { downHours: other }: LevelRanking): boolean =>
+/**
+ * Returns true if the first level has clearly less downtime than the second. The hours of failure
+ * are only assumptions, so the gap must exceed 20% plus a minute, and the confidence intervals must
+ * not overlap.
+ */
+const hasLessDowntime = ({ downHours: own }: LevelRanking, { downHours: other }: LevelRanking): boolean =>
   own.value < 0.8 * other.value - MINUTE && own.high < other.low;
 
 const byHours = (a: LevelRanking, b: LevelRanking): number => a.downHours.value - b.downHours.value;
 
-/** Narrows the levels by one preference after another. Returns those that remain, the quickest first. */
+/**
+ * Narrows down the eligible levels by one preference after another. Returns the remaining levels,
+ * fastest first.
+ */
 function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): LevelRanking[] {
   let left = fitting;
-  const prefer = (scoreOf: (one: LevelRanking) => number | boolean): void => {
-    const scores = left.map((one) => Number(scoreOf(one)));
+  const prefer = (scoreOf: (standing: LevelRanking) => number | boolean): void => {
+    const scores = left.map((standing) => Number(scoreOf(standing)));
     left = left.filter((_, i) => scores[i] === Math.max(...scores));
   };
   const meetsGoal = ({ survival }: LevelRanking) =>
     goalStatusOf(survival, decision.survive) === 'met';
   prefer(meetsGoal);
   prefer(({ writeP99 }) => writeP99 < Infinity);
-  if (isGiven(decision, 'hours')) prefer((one) => !left.some((other) => beats(other, one)));
+  if (isGiven(decision, 'hours')) prefer((standing) => !left.some((other) => hasLessDowntime(other, standing)));
   prefer(({ survival }) => passCountOf(survival));
   return left.toSorted((a, b) => a.writeP99 - b.writeP99 || 0);
 }
 
-/** Counts the missed requirements. One that must never be missed outweighs those that speed or machines can meet. */
+/**
+ * Returns a weighted count of the requirements that a level misses. A missed safety requirement
+ * outweighs deadline and capacity together, since those two can be met with more time or machines.
+ */
 export const missedBy = ({ requirements }: LevelRanking): number =>
   sum(
     requirements.filter(({ status }) => status === 'missed'),
     ({ id }) => (id === 'deadline' || id === 'capacity' ? 1 : requirements.length),
   );
 
-/** Sorts by missed requirements. Levels that miss equally much are ranked as those that fit would be. */
+/**
+ * Sorts levels by how close they come to meeting the requirements. Ties are broken much as eligible
+ * levels are ranked.
+ */
 export function nearestFirst(
   standings: readonly LevelRanking[],
   goal: FailureFamily | undefined,
 ): LevelRanking[] {
-  const meetsGoal = (one: LevelRanking): number =>
-    Number(goalStatusOf(one.survival, goal) === 'met');
-  const harm = (one: LevelRanking): number =>
-    one.ruledOutBecause === 'breaks' ? one.lostWrites + one.doubledWrites : 0;
+  const meetsGoal = (standing: LevelRanking): number =>
+    Number(goalStatusOf(standing.survival, goal) === 'met');
+  const harm = (standing: LevelRanking): number =>
+    standing.ruledOutBecause === 'breaks' ? standing.lostWrites + standing.doubledWrites : 0;
   return standings.toSorted(
     (a, b) =>
       missedBy(a) - missedBy(b) ||
@@ -75,7 +103,10 @@ export function nearestFirst(
   );
 }
 
-/** The first point on the way `from` one number of hours `to` another at which `hasChanged` holds, or null. */
+/**
+ * Moves from `from` hours towards `to` hours, and returns the first value at which `hasChanged` is
+ * true, or null if there is none. It takes growing steps and then bisects.
+ */
 function firstChange(
   from: number,
   to: number,
@@ -96,7 +127,11 @@ function firstChange(
   return next;
 }
 
-/** Searches rather than solves, because the worst city changes with the hours. */
+/**
+ * Finds the smallest change in the hours of one kind of failure that makes another level win. It
+ * searches numerically instead of solving an equation, because the worst city changes with the
+ * hours.
+ */
 function rivalOf(
   plan: GridPlan,
   cells: GridCells,
@@ -121,7 +156,7 @@ function rivalOf(
       return at === null ? [] : { kind, hours: at, more: end > 0, level: winnerAt(at) };
     });
   });
-  const distance = (one: Crossing): number => Math.abs(one.hours - hours[one.kind]);
+  const distance = (crossing: Crossing): number => Math.abs(crossing.hours - hours[crossing.kind]);
   return crossings.toSorted((a, b) => distance(a) - distance(b))[0] ?? null;
 }
 
@@ -150,7 +185,7 @@ export function recommend(
   }
   const [mostAvailableUnsafe = null] = standings
     .filter(
-      (standing) => standing.ruledOutBecause && !standing.shortfall && beats(standing, chosen),
+      (standing) => standing.ruledOutBecause && !standing.shortfall && hasLessDowntime(standing, chosen),
     )
     .toSorted(byHours);
   return {

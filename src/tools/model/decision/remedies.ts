@@ -1,4 +1,8 @@
-/** Changes besides the layout that may let a level keep up, or fit. One is advised only if it helped in a run. */
+/**
+ * Finds changes other than the layout that let a consistency level meet the requirements: a longer
+ * deadline, more keys, faster machines, or a level that the user did not compare. A change is
+ * advised only if it helped in a simulated run.
+ */
 import { DECISION_LIMITS, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { twoFigures } from './estimate.ts';
@@ -12,14 +16,23 @@ import type { LevelRanking } from './standing.ts';
 
 export interface Remedy {
   readonly level: DecisionLevel;
-  /** Empty for a level that was not compared. */
+  /**
+   * The inputs to change. It is empty if the remedy is only to use a level that was not compared.
+   */
   readonly change: Partial<Pick<DecisionInput, 'deadline' | 'keys' | 'machine'>>;
 }
 
-/** How many times quieter than today, and than in the usual runs, "more keys" makes each key. */
-const QUIETER = 20;
+/**
+ * The factor by which the remedy "more keys" lowers each key's request rate, compared with both the
+ * user's current keys and the default runs.
+ */
+const MORE_KEYS_FACTOR = 20;
 
-/** Each list holds ever larger steps of one kind. The last combines two kinds, for when neither is enough. */
+/**
+ * Returns the changes to try for a level that is too slow. Each list has increasingly large changes
+ * of one kind. For Paxos, a last list combines more keys with a longer deadline, in case neither is
+ * enough alone.
+ */
 function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
   const { decision } = plan;
   const rate = totalRateOf(decision);
@@ -38,12 +51,16 @@ function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
     deadline > decision.deadline ? { deadline } : [],
   );
   if (!usesPaxos(slow.level)) return [deadlines];
-  const wanted = twoFigures(QUIETER * Math.max(realKeysOf(plan), 2 * rate));
+  const wanted = twoFigures(MORE_KEYS_FACTOR * Math.max(realKeysOf(plan), 2 * rate));
   const keys = Math.min(DECISION_LIMITS.keys, Math.ceil(wanted));
   return [[{ keys }], deadlines, deadlines.map((deadline) => ({ ...deadline, keys }))];
 }
 
-/** `calmOf` measures a plan of one level with no failure. While it returns null, so does this. */
+/**
+ * Returns the remedies that helped in simulation, or null while a needed measurement is still
+ * pending. `calmOf` must return the results of a single-level plan without failures, or null if
+ * they are not available yet.
+ */
 export function remediesOf(
   today: {
     readonly plan: GridPlan;
@@ -55,7 +72,10 @@ export function remediesOf(
   const { decision } = today.plan;
   const { chosen, standings } = today.recommendation;
   let isComplete = true;
-  /** The first of `remedies` that helps. It stops at one that is not measured yet, so no run is wasted. */
+  /**
+   * Returns the first of `remedies` that helps. It stops at the first remedy whose measurement is
+   * pending, so that no unnecessary runs are requested.
+   */
   const firstOf = (remedies: readonly Remedy[], before?: LevelRanking): Remedy[] => {
     for (const remedy of isComplete ? remedies : []) {
       const { level, change } = remedy;

@@ -21,7 +21,10 @@ import { PHONES } from './traffic.ts';
 import type { Traffic } from './traffic.ts';
 
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
-/** Sites that are not all distinct, known cities stand on an arc beyond the map, where no land is drawn. */
+/**
+ * Returns the coordinates of a site on an arc outside the map's land area. This is used unless all
+ * sites are distinct, known cities.
+ */
 function inDiagram(nth: number, of: number) {
   const x = (2 * nth) / (of - 1) - 1;
   return { lon: 80 + 6 * x, lat: 52 - 6 * x * x };
@@ -59,9 +62,9 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
   const hostsAt = hubs.map(({ id }, i) =>
     Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // One-way latency from a replica to its data centre's hub: a quarter of that data centre's shortest round trip,
-  // because a local round trip (replica, hub, replica and back) has four hops. A local round trip of 0 counts as 0.1
-  // ms.
+  // Compute the one-way latency from a replica to its data centre's hub. It is a quarter of that
+  // data centre's shortest round trip, because a local round trip (replica, hub, replica and back)
+  // has four hops. A local round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas <= 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -82,7 +85,7 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
     // Routing minimises `latency`, so give all links the same value to keep messages on the direct link. The real delay
     // is set per message class, in `classes`.
     const classes = Object.fromEntries(
-      CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
+      CLASSES.split(' ').map((messageClass) => [messageClass as LatencyClass, latency]),
     );
     return { id: `${a}-${b}`, a, b, latency: constant(longest), classes };
   });
@@ -102,7 +105,7 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
   };
 }
 
-/** For each replica of a level's scenario, the index of its data centre. */
+/** Returns, for each replica of a scenario that `levelRun` built, the index of its data centre. */
 export function replicaSitesOf({ sites, hosts }: Scenario): number[] {
   const regions = new Map(sites.map(({ id, region }) => [id, region]));
   return hosts.map(({ site }) => sites.findIndex(({ id }) => id === regions.get(site)));
@@ -115,7 +118,8 @@ function levelSettings(
 ): Omit<ServiceSettings, 'hosts' | 'initial'> {
   if (level === 'RAFT') {
     const { heartbeatMs, electionMs } = raftTimersOf(decision);
-    // As in etcd, a timer is drawn from one to two election timeouts, and a follower stays loyal to a live leader.
+    // As in etcd, draw each timer from one to two election timeouts, and let a follower ignore vote
+    // requests while its leader is alive.
     const raft = {
       heartbeat: heartbeatMs * 1000,
       electionTimeoutMin: electionMs * 1000,
@@ -141,7 +145,7 @@ export interface RunShape {
   readonly keyCount: number;
   readonly readShare: number;
   readonly serviceMicros?: Micros;
-  /** When the clients stop; absent means never. */
+  /** The time at which the clients stop sending requests. If it is absent, they never stop. */
   readonly endTime?: Micros;
 }
 

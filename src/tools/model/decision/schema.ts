@@ -10,7 +10,10 @@ import { DECISION_DATA, DECISION_LEVELS, DECISION_LIMITS as MOST } from './decis
 import { DEFAULT_DECISION as USUAL, DEFAULT_SITE, HOURS_A_YEAR } from './decision.ts';
 import type { DecisionFile } from './decision.ts';
 
-/** Schema for an object of optional numbers from `least` to `most`, with defaults from `usual`. */
+/**
+ * Returns a schema for an object of optional numbers from `least` to `most`, with defaults from
+ * `usual`.
+ */
 const numbers = (usual: Readonly<Record<string, number>>, least: number, most: number) =>
   v.exactOptional(
     v.strictObject(

@@ -1,4 +1,7 @@
-/** Assesses each consistency level from its row of the grid, and strikes out those that do not fit. */
+/**
+ * Assesses one consistency level from its simulated results: which requirements it meets, why it is
+ * ruled out if it is, and its downtime, capacity and latency.
+ */
 import { sum } from 'd3-array';
 import { SECOND } from '../../../engine/model.ts';
 import type { Requirement } from '../requirement.ts';
@@ -14,13 +17,20 @@ import { columnHoursOf, downtimeOf, unansweredOf } from './year.ts';
 export interface LevelRanking {
   readonly level: DecisionLevel;
   readonly survival: SurvivalTable;
-  /** True if the traffic exceeds the ceiling of a machine that is only assumed, which rules nothing out. */
+  /**
+   * True if the traffic exceeds the capacity of the default machine. Since the user did not specify
+   * that machine, this does not rule the level out.
+   */
   readonly exceedsAssumedCeiling: boolean;
-  /** A level fits only if none is missed. Data that merges is meant to be written locally, so it has `replication` for `durability`. */
+  /**
+   * The requirements and their status. The level is eligible only if it misses none. Mergeable data
+   * is meant to be written locally, so it needs only `replication` (a second replica) instead of
+   * `durability` (a second data centre).
+   */
   readonly requirements: readonly Requirement<
     'conflicts' | 'deadline' | 'capacity' | 'durability' | 'replication'
   >[];
-  /** Why the first requirement that it misses is missed, or null if it fits. */
+  /** The reason for the first missed requirement, or null if the level is eligible. */
   readonly ruledOutBecause:
     | 'breaks'
     | 'not-guaranteed'
@@ -28,8 +38,9 @@ export interface LevelRanking {
     | 'one-replica'
     | LevelRanking['shortfall'];
   /**
-   * Why it cannot serve the traffic even with no failure, safe or not. `too-slow`: over half of some city's reads, or
-   * of its writes, miss the deadline. `hot-keys`: a key gets requests faster than Paxos finishes them.
+   * Why the level cannot serve the traffic even without a failure, regardless of safety. `too-slow`
+   * means that over half of some city's reads, or of its writes, miss the deadline. `hot-keys`
+   * means that a key gets requests faster than Paxos completes them.
    */
   readonly shortfall: 'too-slow' | 'hot-keys' | 'over-capacity' | null;
   /**
@@ -38,20 +49,33 @@ export interface LevelRanking {
   readonly runs: number;
   readonly lostWrites: number;
   readonly doubledWrites: number;
-  /** The data centres that can take confirmed writes with them. */
+  /** The data centres whose loss can lose confirmed writes. */
   readonly sitesWithUnreplicatedWrites: readonly number[];
-  /** True if one dead disk can lose a confirmed write. No run tests that, so it follows from the quorum's size. */
+  /**
+   * True if a single failed disk can lose a confirmed write. No run tests this, so it is derived
+   * from the quorum's size.
+   */
   readonly isConfirmedByOne: boolean;
-  /** Requests a second, in the user's mix of cities, at which the busiest machine has no idle time left. */
+  /**
+   * The request rate at which the busiest machine is saturated, given the user's distribution of
+   * traffic over cities.
+   */
   readonly maxRequestsPerSecond: number;
-  /** Hours a year unanswered: for each city (null without clients), and for the worst one. */
+  /**
+   * For each city, the hours a year in which its requests go unanswered, or null if it has no
+   * clients.
+   */
   readonly downHoursByCity: readonly (number | null)[];
+  /** The hours a year in which the worst city's requests go unanswered. */
   readonly downHours: Estimate;
   /** The p99 write latency of the slowest data centre when there is no failure. */
   readonly writeP99: number;
 }
 
-/** Weights each city's messages by its real rate, because the sample overstates quiet cities. */
+/**
+ * Returns the request rate at which the busiest machine is saturated. Each city's messages are
+ * weighted by its real rate, because the simulated sample overrepresents quiet cities.
+ */
 function capacityOf(decision: DecisionInput, { sites }: CellSummary): number {
   const messagesASecond = sites[0]!.messagesPerRequest.map((_, replica) =>
     sum(
@@ -64,7 +88,10 @@ function capacityOf(decision: DecisionInput, { sites }: CellSummary): number {
   );
 }
 
-/** For keys that are busier than a run can make them: Paxos serves a key's requests one after another. */
+/**
+ * Returns true if a real key gets requests faster than Paxos, which serves them one at a time, can
+ * complete them. This is computed only for keys that are busier than a run can simulate.
+ */
 function hasHotKeys(
   { requestsPerSecond, keyCount, keyRateRatio }: GridPlan,
   { sites }: CellSummary,
@@ -85,7 +112,10 @@ function shortfallOf(
 
 type Reason = LevelRanking['ruledOutBecause'];
 
-/** Judges the requirements from the reason for which each is missed: null if it is met, undefined if not tested. */
+/**
+ * Converts a reason for each requirement into its status. A reason of null means that the
+ * requirement is met, and undefined that it was not tested.
+ */
 function judged(
   reasons: readonly (readonly [LevelRanking['requirements'][number]['id'], Reason | undefined])[],
 ): Pick<LevelRanking, 'requirements' | 'ruledOutBecause'> {
@@ -128,7 +158,8 @@ export function standingOf(
     ...judged([
       ['conflicts', conflicts > 0 ? 'breaks' : unguaranteed],
       ['deadline', isSlow ? shortfall : null],
-      // A level that does not finish its requests has no meaningful count of messages for one.
+      // Leave capacity untested if the level is too slow, because unfinished requests give no
+      // meaningful count of messages per request.
       ['capacity', isSlow || exceedsAssumedCeiling ? undefined : shortfall],
       decision.data === 'merges'
         ? ['replication', isConfirmedByOne ? 'one-replica' : null]

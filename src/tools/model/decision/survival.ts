@@ -6,7 +6,10 @@ import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { levelRun } from './scenario.ts';
 import { raftTimersOf } from './timers.ts';
 
-/** A level's layout, for the table of what it survives. Its timers are known, so a failure can be short. */
+/**
+ * Returns the input from which the table of survived failures is computed for one consistency
+ * level. The protocol's timers are known here, so each simulated failure can be kept short.
+ */
 export function survivalSubjectOf(decision: DecisionInput, level: DecisionLevel): SurvivalSubject {
   const { sites, deadline } = decision;
   const traffic = sites.map(({ rate }) => ({

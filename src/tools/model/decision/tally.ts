@@ -2,16 +2,23 @@ import type { Flight, Observer, Slot } from '../../../engine/kernel/ports.ts';
 import type { HeldVersion, Micros, OperationId, VersionId } from '../../../engine/model.ts';
 import { DESTROYED_AT, FAILURE_SPAN } from './decision.ts';
 
+/** Returns true if the time lies within the simulated failure. */
 export const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
-/** Records what a run's history lacks. */
+/**
+ * Observes a run's messages, and records the facts about them that its history of requests does not
+ * contain.
+ */
 export class MessageTally implements Observer {
   messageCount = 0;
   /** Maps each write to the version it read. The history does not record this for unacknowledged writes. */
   readonly parentVersions = new Map<VersionId, VersionId>();
   /** The requests that Paxos delayed because another request was using their key. */
   readonly contendedOperations = new Set<OperationId>();
-  /** For each replica, the request behind each message that it had to process. Heartbeats and votes cost no time. */
+  /**
+   * For each replica, the id of the request behind each message that it processed. Heartbeats and
+   * votes are left out, because they take no service time.
+   */
   readonly requestsByReplica: OperationId[][];
   /** The writes that had reached a second data centre by `DESTROYED_AT`. */
   readonly replicatedOffSite = new Set<VersionId>();

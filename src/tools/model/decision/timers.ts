@@ -1,12 +1,16 @@
 /** The timers with which a level is measured. The report prints them as settings for etcd or Cassandra. */
 import type { DecisionInput } from './decision.ts';
 
-/** A longer election would not end within the failure of a run. */
+/**
+ * The longest election timeout. With a longer timeout, an election would not finish within a run's
+ * failure.
+ */
 const ELECTION_MAX_MS = 5000;
 
 /**
- * Follows etcd's tuning guide: a heartbeat of about the longest round trip between members, and an election timeout of
- * ten. Neither goes below etcd's default, which leaves room for disks.
+ * Returns Raft's timers according to etcd's tuning guide: a heartbeat of about the longest round
+ * trip between members, and an election timeout of ten heartbeats. Neither is lower than etcd's
+ * default, which allows for slow disks.
  */
 export function raftTimersOf({ sites, roundTripsMs }: DecisionInput) {
   const hasReplicas = (_: unknown, i: number): boolean => sites[i]!.replicas > 0;
@@ -16,7 +20,11 @@ export function raftTimersOf({ sites, roundTripsMs }: DecisionInput) {
   return { heartbeatMs: electionMs / 10, electionMs, advisedMs };
 }
 
-/** Cassandra's default timeouts for plain reads and writes, raised where the clients wait longer. `suspectMs` is the simulator's own. */
+/**
+ * Returns Cassandra's default timeouts for plain reads and writes. The write timeout is raised if
+ * the clients' deadline is longer. `suspectMs`, for the failure detector, is specific to the
+ * simulator.
+ */
 export const dynamoTimersOf = ({ deadline }: DecisionInput) => ({
   writeMs: Math.max(2000, Math.ceil(deadline / 1000)),
   readMs: 5000,

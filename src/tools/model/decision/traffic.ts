@@ -1,4 +1,4 @@
-/** The sample of the user's traffic that the grid's runs simulate. */
+/** Scales the user's real traffic down to a sample that is cheap to simulate. */
 import { sum } from 'd3-array';
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -7,14 +7,20 @@ import { totalRateOf } from './decision.ts';
 import type { DecisionInput } from './decision.ts';
 import { homeSitesOf } from './placement.ts';
 
-/** Clients without a workload, which the user can operate when a run is opened on the map. */
+/**
+ * The ids of the clients without a workload, which the user can operate when a run is opened on the
+ * map.
+ */
 export const PHONES = ['meera', 'kabir', 'divya'];
 export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
 /** Simulated traffic is scaled down to this many requests per second per active data centre, on average. */
 const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
-/** How many times the sample may grow to give a single key its real rate. */
+/**
+ * The largest factor by which the sampled traffic may be increased so that a single key gets its
+ * real request rate.
+ */
 const GROWTH_MAX = 4;
 const KEYS_MAX = 1000;
 
@@ -36,7 +42,7 @@ export const rateOf = (traffic: readonly Traffic[]): number =>
 const wholeKeys = (keys: number): number =>
   Math.max(1, Math.min(KEYS_MAX, Math.ceil(keys - 0.001)));
 
-/** The number of keys at which each gets a request about every 2 s. */
+/** Returns the number of keys at which each key gets a request about every 2 s. */
 export const keyCountOf = (traffic: readonly Traffic[]): number => wholeKeys(2 * rateOf(traffic));
 
 function trafficOf(decision: DecisionInput, growth: number): Traffic[] {
@@ -58,12 +64,16 @@ function trafficOf(decision: DecisionInput, growth: number): Traffic[] {
   });
 }
 
-/** Scales requests and keys together, because conflicts depend on the rate for each key. */
+/**
+ * Returns the simulated traffic and number of keys. They are scaled together, because conflicts
+ * depend on the request rate per key.
+ */
 export function sampleOf(decision: DecisionInput): { traffic: Traffic[]; keys: number } {
   const usual = trafficOf(decision, 1);
   if (decision.keys === undefined) return { traffic: usual, keys: keyCountOf(usual) };
   const keyRate = totalRateOf(decision) / decision.keys;
-  // Keys come in whole numbers, so the traffic makes up the difference.
+  // Round the number of keys down, and adjust the traffic so that each key still gets its real
+  // rate.
   const exact = rateOf(usual) / keyRate;
   const keys = wholeKeys(Math.floor(exact + 0.001));
   const growth = exact > KEYS_MAX ? 1 : Math.min(GROWTH_MAX, keys / exact);

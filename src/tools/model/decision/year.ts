@@ -1,4 +1,7 @@
-/** Turns the grid's cells into a year, in which each failure lasts its assumed hours. */
+/**
+ * Extrapolates the results for each simulated failure (a column of the grid) to a whole year, by
+ * weighting each failure with the hours a year that it is assumed to last.
+ */
 import { sum } from 'd3-array';
 import { HOURS_A_YEAR, isGiven } from './decision.ts';
 import type { DecisionInput, LayoutSize, TroubleKind } from './decision.ts';
@@ -15,16 +18,17 @@ export const TROUBLES: readonly TroubleKind[] = [
 ];
 
 /**
- * The hours a year of each column. A kind's columns share its hours equally, and the rest of the year has no failure.
+ * Returns the hours a year for each column. The columns of one kind of failure share that kind's
+ * hours equally, and the first column, which has no failure, gets the rest of the year.
  */
 export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.hours): number[] {
-  const each = Object.fromEntries(
+  const hoursPerColumn = Object.fromEntries(
     TROUBLES.map((kind) => [
       kind,
       hours[kind] / columns.filter((column) => column.kind === kind).length,
     ]),
   );
-  const failing = columns.map(({ kind }) => each[kind] ?? 0);
+  const failing = columns.map(({ kind }) => hoursPerColumn[kind] ?? 0);
   return failing.with(0, Math.max(0, HOURS_A_YEAR - sum(failing, Number)));
 }
 
@@ -34,9 +38,12 @@ export const layoutSizeOf = (sites: DecisionInput['sites']): LayoutSize => ({
 });
 
 /**
- * The hours of the decision's own sites, if its `hours` were given for a layout of the size `hoursFor`. Each site and each
- * pair keeps its share, since sharing the same total among more would look like a saving. Default hours stay as they
- * are, or they would count as the user's and rank the levels.
+ * Scales the user's hours of failure from the layout for which they were given, `hoursFor`, to the
+ * current layout.
+ *
+ * Each site and each pair of sites keeps its own hours, because spreading the same total over more
+ * sites would look like a saving. Default hours are not scaled. They would then differ from the
+ * defaults, be mistaken for the user's figures, and affect the ranking.
  */
 export function hoursOfLayout(
   decision: Omit<DecisionInput, 'roundTripsMs'>,
@@ -55,11 +62,17 @@ export function hoursOfLayout(
   };
 }
 
-/** The most hours that a year has left for one kind of failure. */
+/**
+ * Returns the hours of a year that remain for one kind of failure after subtracting all other
+ * kinds.
+ */
 export const hoursLeftFor = (hours: DecisionInput['hours'], kind: TroubleKind): number =>
   HOURS_A_YEAR - sum(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
 
-/** For each city, its unanswered share of each column. A city without clients has 0. */
+/**
+ * Returns, for each city and each column, the share of requests that went unanswered. It is 0 for a
+ * city without clients.
+ */
 export const unansweredOf = (row: readonly CellSummary[]): Estimate[][] =>
   row[0]!.sites.map((_, site) =>
     row.map(({ sites }) => {
@@ -68,7 +81,10 @@ export const unansweredOf = (row: readonly CellSummary[]): Estimate[][] =>
     }),
   );
 
-/** Sums each city's year first: the worst city of one failure is seldom the worst of the next. */
+/**
+ * Returns the yearly hours of downtime for each city, and for the worst city. Each city's hours are
+ * summed before the worst is chosen, because different failures hit different cities hardest.
+ */
 export function downtimeOf(unanswered: readonly Estimate[][], columnHours: readonly number[]) {
   const cities = unanswered.map((shares) => weightedSum(shares, columnHours));
   const most = (bound: keyof Estimate) => Math.max(...cities.map((city) => city[bound]));

@@ -106,7 +106,10 @@ const LEVELS: Experiment = {
 };
 
 const SERVERS = ['sx', 'sy', 'sz'];
-/** Figure 3 of the Dynamo paper: each version's server, write time (ms) and vector clock. d3 and d4 are concurrent. */
+/**
+ * The versions in figure 3 of the Dynamo paper, each with its server, write time (ms) and vector
+ * clock. d3 and d4 are concurrent.
+ */
 const VERSIONS = [
   { id: 'd1', server: 'sx', at: 1000, past: [1, 0, 0] },
   { id: 'd2', server: 'sx', at: 1100, past: [2, 0, 0] },

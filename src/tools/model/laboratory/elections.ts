@@ -1,3 +1,8 @@
+/**
+ * Experiments that reproduce the election times and split-vote rates from the Raft paper and
+ * Ongaro's dissertation.
+ */
+
 import type { RaftScenarioSettings } from '../../../engine/protocol/raft/settings-schema.ts';
 import type { LatencySpec, Scenario } from '../../../engine/scenario/types.ts';
 import type { Experiment, Published } from './experiment.ts';
@@ -85,9 +90,9 @@ const quantile = (share: number, value: number, tolerance: number): Published =>
 });
 
 /**
- * The setup of Figure 16 in the Raft paper: the leader crashes at a uniformly random point of its heartbeat
- * interval (half the minimum timeout), and the other four servers have different logs. A request takes 2-3 ms, its
- * reply 12-13 ms.
+ * Builds the experiment of Figure 16 in the Raft paper. The leader crashes at a uniformly random
+ * point of its heartbeat interval (half the minimum timeout), and the other four servers have
+ * different logs. A request takes 2-3 ms, and its reply 12-13 ms.
  */
 const lan = (max: number, median: number, mean: number): Experiment => ({
   id: `raft-lan-150-${max}`,

@@ -31,7 +31,10 @@ export interface Experiment {
   /** Short labels for the cited paper and the section within it. */
   readonly source: { readonly paper: string; readonly where: string };
   readonly published: readonly Published[];
-  /** Number of runs when the experiment is run in the browser; possibly too few for rare events. */
+  /**
+   * The number of runs when the experiment is run in the browser. It may be too few to measure rare
+   * events.
+   */
   readonly runs: number;
   readonly scenarios: Readonly<Record<string, Scenario>>;
 }
@@ -50,7 +53,8 @@ export function runExperiment(
 }
 
 /**
- * Estimates each quantity from the samples so far. `deviations` sets the confidence interval, in standard deviations.
+ * Estimates each quantity from the samples so far. `deviations` sets the width of the confidence
+ * interval, in standard deviations.
  */
 export function estimateRows(
   { published }: { readonly published: readonly ExperimentRow[] },
@@ -71,12 +75,16 @@ export function estimateRows(
   }));
 }
 
-/** Whether a measurement matches the published value. `open`: the sampling error is too large to tell. */
+/**
+ * Whether a measurement matches the published value. `open` means that the sampling error is still
+ * too large to decide.
+ */
 export type ExperimentFit = 'fits' | 'differs' | 'open';
 
 /**
- * Compares an estimate with the published value ± its relative tolerance. `fits`: the estimate is in that range, and
- * its confidence interval is no wider than the range. `differs`: the whole interval is outside it.
+ * Compares an estimate with the published value ± its relative tolerance. The result is `fits` if
+ * the estimate is in that range and its confidence interval is no wider than the range. It is
+ * `differs` if the whole interval is outside the range.
  */
 export function fitOf(
   { value, tolerance }: Published,

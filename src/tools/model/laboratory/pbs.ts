@@ -1,7 +1,8 @@
 /**
- * Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums" (VLDB 2012): the probability
- * of a fresh read, and read and write latency, with delays measured at LinkedIn. In the paper, W is the delay of a
- * replicated write, A of its acknowledgement, R of a read request and S of its reply.
+ * Experiments that reproduce Bailis et al., "Probabilistically Bounded Staleness for Practical
+ * Partial Quorums" (VLDB 2012): the probability of a fresh read, and read and write latency, with
+ * delays measured at LinkedIn. In the paper, W is the delay of a replicated write, A of its
+ * acknowledgement, R of a read request and S of its reply.
  */
 import type { LatencySpec } from '../../../engine/scenario/types.ts';
 import type { Experiment, Published } from './experiment.ts';

@@ -14,7 +14,10 @@ import type {
 
 /** The longest allowed timer, used to disable timers that must not fire during a run. */
 const NEVER = 3600 * SECOND;
-/** Time between writes, longer than the slowest message takes. Idle time costs nothing to simulate. */
+/**
+ * The time between writes, which is longer than the slowest message takes. Idle time costs nothing
+ * to simulate.
+ */
 const GAP = 10 * SECOND;
 
 export interface QuorumSystem {

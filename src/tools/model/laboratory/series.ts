@@ -54,7 +54,7 @@ export function simulateSeries(scenario: Scenario, seed: number): Series {
   return operations(simulation);
 }
 
-/** Cache of validated scenarios: validation takes longer than simulating an election. */
+/** A cache of validated scenarios, because validation takes longer than simulating an election. */
 const known = new WeakMap<Scenario, Scenario>();
 
 function validated(run: Run & { readonly scenario: Scenario }): Scenario {

@@ -28,8 +28,8 @@ export function estimate(
   if (count === 0) return null;
   switch (statistic.kind) {
     case 'mean': {
-      const value = ascending.reduce((sum, each) => sum + each, 0) / count;
-      const squares = ascending.reduce((sum, each) => sum + (each - value) ** 2, 0);
+      const value = ascending.reduce((sum, sample) => sum + sample, 0) / count;
+      const squares = ascending.reduce((sum, sample) => sum + (sample - value) ** 2, 0);
       const error = deviations * Math.sqrt(squares / count / Math.max(1, count - 1));
       return { value, low: value - error, high: value + error, count };
     }
@@ -51,7 +51,7 @@ export function estimate(
     }
     case 'share': {
       const { from, below } = statistic;
-      const value = ascending.filter((each) => each >= from && each < below).length / count;
+      const value = ascending.filter((sample) => sample >= from && sample < below).length / count;
       return { ...wilson(value, count, deviations), value, count };
     }
     default:
@@ -59,7 +59,7 @@ export function estimate(
   }
 }
 
-/** Wilson score interval for a proportion; accurate near 0 and 1 too. */
+/** Returns the Wilson score interval for a proportion, which stays accurate near 0 and 1. */
 function wilson(share: number, count: number, z: number): { low: number; high: number } {
   const square = (z * z) / count;
   const middle = (share + square / 2) / (1 + square);

@@ -11,7 +11,7 @@ export type Subject =
   | ({ readonly kind: 'read-time' | 'write-time'; readonly share: number } & Quorums)
   /** The fraction of reads that see a write, if they start `t` ms after it is acknowledged. */
   | ({ readonly kind: 'fresh'; readonly t: number } & Quorums)
-  /** Measures the fraction of reads that return one of the `k` newest versions. */
+  /** The fraction of reads that return one of the `k` newest versions. */
   | ({ readonly kind: 'within'; readonly k: number } & Quorums)
   /** The mean time to elect a leader. For a quantile of that time, use `leader-time`. */
   | { readonly kind: 'leader-mean' }

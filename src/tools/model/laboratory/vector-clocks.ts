@@ -6,7 +6,10 @@ import type { VersionId } from '../../../engine/model.ts';
 import type { DynamoRecord, DynamoVersion } from '../../../engine/protocol/dynamo/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 
-/** Each version's vector clock, read from the journals so that overwritten versions are included. */
+/**
+ * Returns each version's vector clock. The versions are read from the replicas' journals, so that
+ * overwritten versions are included.
+ */
 export function vectorClocksOf({
   replicas,
 }: Simulation): ReadonlyMap<VersionId, readonly number[]> {

@@ -1,8 +1,12 @@
 /**
- * Judges a small history against the consistency models that courses teach, and shows why: a model that holds gets an
- * order that works, and one that is broken gets a few operations that forbid any order. The models are tried from the
- * strongest down, because a model that holds explains all those that it implies. The work is bounded by counting
- * checks, so a result does not depend on the machine, and a model that needs more is undecided.
+ * Checks a small history against the "ladder": the hierarchy of consistency models from
+ * linearizability down to the session guarantees. Each verdict comes with evidence. A model that
+ * holds gets a valid order of the operations, and a violated model gets a small set of operations
+ * that cannot be ordered.
+ *
+ * The models are checked from strongest to weakest, so an order for a strong model is reused for
+ * all the models that it implies. The work is limited by counting checks instead of time, so the
+ * result is the same on every machine. A model that exceeds the limit is reported as unknown.
  */
 import { range } from 'd3-array';
 import { WEAKER } from '../../../engine/checker/lattice.ts';
@@ -18,7 +22,10 @@ const WORK_PER_MODEL = 100_000;
 const implies = (stronger: ConsistencyModel, weaker: ConsistencyModel): boolean =>
   WEAKER[stronger].some((next) => next === weaker || implies(next, weaker));
 
-/** Shrinks a counterexample: an operation is removed if the remaining ones still violate the model. */
+/**
+ * Shrinks a counterexample by removing operations as long as the remaining operations still violate
+ * the model.
+ */
 function shrunk(
   model: LadderModel,
   operations: readonly LadderOperation[],
@@ -26,7 +33,8 @@ function shrunk(
   allowance: Allowance,
 ): readonly number[] {
   let members = broken;
-  // Large groups go first, which saves checks. So do later operations, since an early proof is easiest to follow.
+  // Try to remove large groups first, which saves checks. Within each pass start from the end,
+  // because a counterexample made of early operations is easier to follow.
   for (let size = broken.length >> 1; size > 0; size >>= 1) {
     for (let end = members.length; end > 0; end -= size) {
       const fewer = members.filter((_, at) => at < end - size || at >= end);
@@ -36,7 +44,10 @@ function shrunk(
   return members;
 }
 
-/** `suspects` are the operations that broke a stronger model. They often break this one too. */
+/**
+ * Checks one model. `suspects` are the operations that violated a stronger model. They are checked
+ * first, because they often violate this model too.
+ */
 function rungOf(
   model: LadderModel,
   operations: readonly LadderOperation[],
@@ -58,7 +69,10 @@ function rungOf(
   return { verdict: 'unknown', why: allowance.checks < 0 ? 'repeated' : 'budget' };
 }
 
-/** Without `isTimed`, only the order within each session counts. */
+/**
+ * Checks the history against every model. If `isTimed` is false, the operations have no real-time
+ * order, so only the order within each session is used.
+ */
 export function ladderOf(operations: readonly LadderOperation[], isTimed: boolean): Ladder {
   const rungs = new Map<LadderModel, Rung>();
   const unwritten = operations.findIndex(({ sources }) => sources?.length === 0);

@@ -1,8 +1,11 @@
 /**
- * Decides a model for a history in which a value may have been written more than once. The engine's checkers need to
- * know which write each read returned, so this module searches for such a matching. It matches one read at a time, and
- * leaves the unmatched reads out of the check. Leaving a read out only removes constraints, so a partial matching that
- * breaks the model cannot be completed.
+ * Checks a consistency model on a history in which the same value may have been written more than
+ * once. The engine's checkers need to know which write each read returned, so this module searches
+ * for such a matching by backtracking.
+ *
+ * It matches one read at a time, and leaves the unmatched reads out of the check. Leaving a read
+ * out only removes constraints, so a partial matching that already violates the model can be
+ * abandoned.
  */
 import { NOBODY } from '../../../engine/checker/weak/dependencies.ts';
 import type {
@@ -19,8 +22,9 @@ export interface Allowance {
 }
 
 /**
- * Each write is given its index as its value, which makes values unique. Operations outside `members` become no-ops
- * rather than being removed, so that indices do not shift.
+ * Converts the operations to the checkers' format. Each write gets its index as its value, which
+ * makes values unique. Operations outside `members` become no-ops instead of being removed, so that
+ * indices do not shift.
  */
 function transactionsOf(
   operations: readonly LadderOperation[],
@@ -39,8 +43,9 @@ function transactionsOf(
 }
 
 /**
- * Judges the operations in `members`. A read counts only if all its possible sources are members. Therefore, if the
- * members break the model, so does the whole history.
+ * Checks the model on the subset `members` of the operations. A read is included only if all the
+ * writes that it may have read are members too. Therefore, if the subset violates the model, so
+ * does the whole history.
  */
 export function ordersAmong(
   model: LadderModel,
@@ -60,7 +65,8 @@ export function ordersAmong(
       ? ordersFor(model, transactionsOf(operations, members, matched))
       : 'budget';
 
-  // A read for which no source worked is tried first after backtracking, which finds the cause of the conflict sooner.
+  // Remember the last read that no write could be matched to, and try it first after backtracking.
+  // This finds the cause of the conflict sooner.
   let lastConflict: number | undefined;
   const complete = (): Found<readonly LadderOrder[]> => {
     const found = check(matching);

@@ -5,9 +5,12 @@ import { ladderOf } from './ladder.ts';
 import type { Ladder, LadderOperation } from './types.ts';
 
 /**
- * The ladder of a simulated history, in which every answer names the version that it read. It leaves out the requests
- * that had no effect and no answer, so its indices refer to the returned `records`. Its sessions are the clients.
- * `hasImpossibleValue` tells whether an answer had a value that its version cannot have, which no order explains.
+ * Checks a simulated history against every consistency model, with each client as a session. In
+ * such a history, every reply identifies the version that it read.
+ *
+ * Requests without an effect or a reply are left out, so the indices in the result refer to the
+ * returned `records`. `hasImpossibleValue` must return true for a reply whose value does not match
+ * its version, which violates every model.
  */
 export function ladderOfRecords(
   all: readonly OperationRecord[],

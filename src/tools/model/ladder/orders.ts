@@ -1,4 +1,7 @@
-/** Finds the orders that a model asks for, in a history in which every read is matched to one write. */
+/**
+ * Searches for the orders of operations that a consistency model requires, in a history where each
+ * read is already matched to the write that it returned.
+ */
 import type { Guarantee } from '../../../engine/checker/verdict.ts';
 import type { OrderEdge } from '../../../engine/checker/weak/cycle.ts';
 import { SessionDependencies } from '../../../engine/checker/weak/dependencies.ts';
@@ -9,12 +12,17 @@ import { pipelined, saturateEdges } from '../../../engine/checker/weak/views.ts'
 import { writeOrderFor } from './session-guarantees.ts';
 import type { LadderModel, LadderOrder } from './types.ts';
 
-/** Null means that no order exists, and `budget` that the search gave up. */
+/**
+ * The result of a search for an order: null if no order exists, or `budget` if the search gave up.
+ */
 export type Found<T> = T | null | 'budget';
 
 const MAX_INTERLEAVING_STEPS = 20_000;
 
-/** An order that respects `edges`, and in which every read returns the latest write. */
+/**
+ * Searches for a total order that respects `edges`, and in which every read returns the latest
+ * write.
+ */
 function interleavingOf(
   dependencies: SessionDependencies,
   edges: readonly OrderEdge[],
@@ -28,7 +36,10 @@ function interleavingOf(
   return exists ? interleaving.order : null;
 }
 
-/** An order of all writes and of the reads of `session`, as causal consistency and PRAM require for each session. */
+/**
+ * Searches for an order of all writes together with the reads of `session`. Causal consistency and
+ * PRAM require such an order for each session.
+ */
 function viewOf(
   model: 'causal' | 'pram',
   transactions: readonly WeakModelTransaction[],
@@ -39,8 +50,8 @@ function viewOf(
     const { accesses, certain } = transaction;
     return {
       accesses: accesses.filter(({ f }) => f === 'write' || transaction.session === session),
-      // An open write that another session read has taken effect. It gets a session of its own, because the later
-      // operations of its process need not follow it.
+      // Treat an unanswered write as having happened if another session read it. Put it in a
+      // session of its own, because its process's later operations need not be ordered after it.
       session: certain ? transaction.session : -1 - index,
       certain: dependencies.sessionOf[index] !== -1,
     };

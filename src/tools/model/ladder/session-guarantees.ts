@@ -1,15 +1,19 @@
 /**
- * Checks a session guarantee (Terry et al. 1994) from the answers alone. The engine's `SessionChecker` asks the servers
- * which of two writes is older, but a typed history has no servers. So a guarantee holds here if each session can put
- * the writes in some order in which none of its reads returns a write older than one that the read must reflect:
+ * Checks a session guarantee (Terry et al. 1994) using only the clients' replies. The engine's
+ * `SessionChecker` compares the servers' versions to learn which of two writes is older, but a
+ * history that a user typed has no servers.
  *
+ * So here a guarantee holds if, for each session, the writes can be ordered so that no read returns
+ * a write older than a write that the read must reflect. A read must reflect:
  * - read your writes: the session's own earlier writes
  * - monotonic reads: the writes that the session has read
  * - monotonic writes: for each write that the session has read, the earlier writes of its author
- * - writes follow reads: for each write that the session has read, the writes that its author had read before
+ * - writes follow reads: for each write that the session has read, the writes that its author had
+ *   read before
  *
- * The order starts with the initial value, and keeps each author's writes in sequence. Under the last two guarantees,
- * a session must also not see a write first and one of its predecessors afterwards.
+ * The order starts with the initial value, and keeps each author's writes in sequence. Under the
+ * last two guarantees, a session must also not see a write first and one of its predecessors
+ * afterwards.
  */
 import type { Guarantee } from '../../../engine/checker/verdict.ts';
 import { Graph } from '../../../engine/checker/weak/cycle.ts';
@@ -18,7 +22,10 @@ import { NOBODY } from '../../../engine/checker/weak/dependencies.ts';
 import type { SessionDependencies } from '../../../engine/checker/weak/dependencies.ts';
 import type { WeakModelTransaction } from '../../../engine/checker/weak/transactions.ts';
 
-/** An order of the writes under which the reads of `session` keep the guarantee, or null if there is none. */
+/**
+ * Returns an order of the writes under which the reads of `session` satisfy the guarantee, or null
+ * if there is none.
+ */
 export function writeOrderFor(
   guarantee: Guarantee,
   transactions: readonly WeakModelTransaction[],

@@ -1,4 +1,7 @@
-/** The models of the ladder. A model comes before every model that it implies. */
+/**
+ * The consistency models that a history is checked against, called the ladder. Each model comes
+ * before every model that it implies.
+ */
 export const LADDER_MODELS = [
   'linearizable',
   'sequential',
@@ -11,30 +14,43 @@ export const LADDER_MODELS = [
 ] as const;
 export type LadderModel = (typeof LADDER_MODELS)[number];
 
-/** An operation is named by its index in the history. The operations of a session must be listed in their order. */
+/**
+ * An operation of a history, identified by its index. The operations of each session must be listed
+ * in the order in which they ran.
+ */
 export interface LadderOperation {
   readonly session: number;
   readonly key: string;
   readonly isWrite: boolean;
   /**
-   * The writes whose value it may have read, the likeliest first, with -1 for the initial value. The list is empty if
-   * nobody wrote that value. It is null if the operation read nothing.
+   * The indices of the writes whose value this operation may have read, most likely first, with -1
+   * for the initial value. The list is empty if no write has that value. It is null if the
+   * operation does not read.
    */
   readonly sources: readonly number[] | null;
-  /** True for a write without an answer. It may take effect at any later time, or never. */
+  /**
+   * True for a write that got no reply. Such a write may take effect at any later time, or never.
+   */
   readonly isOpen: boolean;
-  /** It precedes another operation in real time if its `end` is less than the other's `call`. */
+  /**
+   * The operation's start time. An operation precedes another in real time if its `end` is less
+   * than the other's `call`.
+   */
   readonly call: number;
   readonly end: number;
 }
 
-/** An order that explains a history. It leaves out the open writes that nobody read. */
+/**
+ * An order of operations that shows that a history satisfies a model. It omits the unanswered
+ * writes that were never read.
+ */
 export interface LadderOrder {
-  /** The session whose reads it explains. Null if one order serves all sessions. */
+  /** The session whose reads this order explains, or null if the order applies to all sessions. */
   readonly session: number | null;
   readonly operations: readonly number[];
 }
 
+/** The verdict on one consistency model, with its evidence. */
 export type Rung =
   | {
       readonly verdict: 'ok';
@@ -42,15 +58,19 @@ export type Rung =
     }
   | {
       readonly verdict: 'violated';
-      /** These operations break the model by themselves. */
+      /** The indices of a set of operations that is enough to violate the model. */
       readonly operations: readonly number[];
-      /** True if the only operation is a read of a value that nobody wrote. */
+      /** True if the counterexample is a single read of a value that was never written. */
       readonly isUnwritten: boolean;
     }
   | {
       readonly verdict: 'unknown';
-      /** `repeated` means that too many writes could be the source of a read, and `budget` that there are too many orders. */
+      /**
+       * Why there is no verdict: the history has no times (`untimed`), too many writes could be the
+       * source of a read (`repeated`), or there are too many orders to try (`budget`).
+       */
       readonly why: 'untimed' | 'repeated' | 'budget';
     };
 
+/** The verdict for each consistency model. */
 export type Ladder = Readonly<Record<LadderModel, Rung>>;

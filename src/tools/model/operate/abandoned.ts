@@ -2,12 +2,15 @@ import type { OperationRecord } from '../../../engine/history/history.ts';
 import { operationId, ordinalOf } from '../../../engine/model.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 
-/** True if the client gave this request up before its deadline, to send its next one. */
+/**
+ * Returns true if the client abandoned this request before its deadline in order to send its next
+ * request.
+ */
 export function isAbandoned(
   simulation: Pick<Simulation, 'operation'>,
-  one: OperationRecord,
+  request: OperationRecord,
 ): boolean {
-  if (one.why !== 'timed-out' || one.finishedAt >= one.deadline) return false;
-  const next = simulation.operation(operationId(one.client, ordinalOf(one.id) + 1));
-  return next?.invokedAt === one.finishedAt;
+  if (request.why !== 'timed-out' || request.finishedAt >= request.deadline) return false;
+  const next = simulation.operation(operationId(request.client, ordinalOf(request.id) + 1));
+  return next?.invokedAt === request.finishedAt;
 }

@@ -1,4 +1,8 @@
-/** Recommends another setting, mode, consistency level or strategy if a rerun with it does better. */
+/**
+ * Recommends another setting, mode, consistency level or strategy for an incident. It lists the
+ * alternatives, the caller reruns the incident with each of them, and those that did clearly better
+ * become advice.
+ */
 import { MODES } from '../../../engine/protocol/modes.ts';
 import type { Mode } from '../../../engine/protocol/modes.ts';
 import { modePreset } from '../../../engine/scenario/presets.ts';
@@ -9,6 +13,7 @@ import { saferSettingsOf, settingsText, withoutTakeovers } from '../survival/saf
 import { givenUp } from './guarantees.ts';
 import type { Incident } from './incident.ts';
 
+/** The run of an incident with one thing changed. */
 export interface Rerun {
   readonly kind: 'setting' | 'mode' | 'level' | 'strategy' | 'no-bug' | 'no-takeover';
   readonly id: string;
@@ -19,13 +24,18 @@ type Harm = 'unanswered' | 'inconsistent';
 
 export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;
-  /** The guarantees that the run has and this rerun lacks, even if its one seed broke none. */
+  /**
+   * The guarantees that the original run has and this alternative lacks, even if the single rerun
+   * did not violate them.
+   */
   readonly givesUp: readonly string[];
 }
 
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
 
-/** The strategies to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT. */
+/**
+ * Returns the alternatives to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT.
+ */
 export function alternativesTo(run: Run, scenario: Scenario) {
   const { services, strategies = {}, sites, timeline } = scenario;
   const { mode: _, ...rest } = run;
@@ -33,7 +43,8 @@ export function alternativesTo(run: Run, scenario: Scenario) {
     run.settings.filter(({ path }) => !isDropped(path));
   const isBug = (path: string): boolean => path.endsWith('.bug');
   const switchable = Object.keys(services).filter((id) => services[id]!.switchable);
-  // A scenario that offers no choice of its own is rerun with the mode of all its services changed.
+  // If the scenario has no switchable service and no strategies, vary the mode of all its services
+  // instead.
   const isFixed = switchable.length === 0 && Object.keys(strategies).length === 0;
   const varied = isFixed ? Object.keys(services) : switchable;
   const modes = varied.length > 0 ? MODES : [];
@@ -52,7 +63,7 @@ export function alternativesTo(run: Run, scenario: Scenario) {
   );
   const all: Rerun[] = [
     ...saferSettingsOf(scenario).map((own) => {
-      const others = without((path) => own.some((one) => one.path === path));
+      const others = without((path) => own.some((setting) => setting.path === path));
       const changed = { ...run, settings: [...others, ...own] };
       return { kind: 'setting' as const, id: settingsText(own), run: changed };
     }),
@@ -66,7 +77,7 @@ export function alternativesTo(run: Run, scenario: Scenario) {
     ...Object.entries(strategies)
       .filter(([id, own]) => id !== strategyOf(run) && !own.some(({ path }) => isBug(path)))
       .map(([id, own]) => {
-        const sets = (path: string): boolean => own.some((one) => one.path === path);
+        const sets = (path: string): boolean => own.some((setting) => setting.path === path);
         const others = without((path) => path === STRATEGY || sets(path));
         const settings = [...others, { path: STRATEGY, value: id }];
         const setsMode = paths('mode').some(sets);
@@ -82,11 +93,14 @@ export function alternativesTo(run: Run, scenario: Scenario) {
 
 /** Results that differ by less than this fraction count as equal, since the difference may be due to chance. */
 const MARGIN = 0.1;
+/** The most pieces of advice for each kind of harm. */
 const PER_HARM = 2;
 
 /**
- * Recommends the strategies that had fewer unanswered or inconsistent requests and broke no guarantee, best first.
- * The best of those that give up no guarantee comes before all others.
+ * Returns the alternatives that had fewer unanswered or inconsistent requests and violated no
+ * guarantee, best first. The best alternative that needs no trade-off, such as fixing a setting or
+ * a bug, comes before the others.
+ *
  * `results` holds each alternative's incident report, or null if that alternative is invalid.
  */
 export function adviceOf(
@@ -120,20 +134,24 @@ export function adviceOf(
         inconsistent,
       }))
       .flatMap(bestFreeFirst)
-      .filter((one, at, all) => !all.slice(0, at).some((better) => isAsGood(better, one)))
+      .filter((candidate, at, all) => !all.slice(0, at).some((better) => isAsGood(better, candidate)))
       .slice(0, PER_HARM),
   );
-  return advice.filter((one, at) => at === advice.findIndex(({ run }) => run === one.run));
+  return advice.filter((candidate, at) => at === advice.findIndex(({ run }) => run === candidate.run));
 }
 
+/** The kinds of change that need no trade-off between consistency and availability. */
 const FREE: readonly Rerun['kind'][] = ['setting', 'no-bug', 'no-takeover'];
 
-function bestFreeFirst(one: Advice, at: number, all: readonly Advice[]): Advice[] {
+function bestFreeFirst(advice: Advice, at: number, all: readonly Advice[]): Advice[] {
   const free = all.find(({ kind }) => FREE.includes(kind));
-  return [...(free && at === 0 ? [free] : []), ...(one === free ? [] : [one])];
+  return [...(free && at === 0 ? [free] : []), ...(advice === free ? [] : [advice])];
 }
 
-/** A change that gives up more hides none that gives up less. */
+/**
+ * Returns true if `a` makes `b` redundant: it has no more unanswered or inconsistent requests, and
+ * gives up no guarantee that `b` keeps.
+ */
 const isAsGood = (a: Advice, b: Advice): boolean =>
   a.unanswered <= b.unanswered &&
   a.inconsistent <= b.inconsistent &&

@@ -25,14 +25,21 @@ type Span = readonly [since: Micros, until: Micros | null];
 
 interface Signal {
   readonly valueAt: (tick: number) => number;
-  /** True while nothing has shown a recovery. A raised alert then stays raised, whatever its value. */
+  /**
+   * Returns true while there has been no sign of recovery. A raised alert then stays raised,
+   * whatever its value.
+   */
   readonly isHeldAt?: (tick: number) => boolean;
 }
 
-/** For each stream, the periods from a failure until the next answer to that stream, or to that client elsewhere. */
+/**
+ * Returns the periods in which a stream of similar requests (see `streamOf`) was failing. A period
+ * starts at a failure, and ends at the next answer in that stream or to the same client at another
+ * replica.
+ */
 function failingSpans(
   requests: readonly DueRequest[],
-  failedAt: (one: DueRequest) => Micros | null,
+  failedAt: (request: DueRequest) => Micros | null,
 ): Span[] {
   const events = requests.flatMap((request) => {
     const at = failedAt(request);
@@ -59,7 +66,8 @@ function failingSpans(
         failing.delete(name);
       }
     } else if (dueAt >= newest) {
-      // The timeout of an older request does not undo the recovery that a newer one has shown.
+      // Start a failing period only if no newer request has been answered, so that the late timeout
+      // of an old request does not undo a recovery.
       failing.set(stream, { since: failing.get(stream)?.since ?? at, sender });
     }
   }
@@ -74,7 +82,8 @@ export function alertsOf(
 ): Alert[] {
   const { ticks, suspicions, primaries, baseline } = watch;
   /**
-   * Counts the `spans` that are open at a tick. Each counts for at least `least` ticks, so that a short one is seen.
+   * Returns a function that counts the `spans` that are open at a tick. Each span lasts at least
+   * `least` ticks, so that a short span is not missed.
    */
   const during = (spans: readonly Span[], least = 0): Signal['valueAt'] => {
     const counts = new Int32Array(ticks.length);
@@ -96,11 +105,11 @@ export function alertsOf(
     );
   const share = (
     all: readonly DueRequest[],
-    failedAt: (one: DueRequest) => Micros | null,
+    failedAt: (request: DueRequest) => Micros | null,
   ): Signal => {
-    const failed = recent(all.flatMap((one) => failedAt(one) ?? []));
+    const failed = recent(all.flatMap((request) => failedAt(request) ?? []));
     const known = recent(
-      all.flatMap((one) => failedAt(one) ?? (one.state === 'waiting' ? [] : one.settledAt)),
+      all.flatMap((request) => failedAt(request) ?? (request.state === 'waiting' ? [] : request.settledAt)),
     );
     const failing = during(failingSpans(all, failedAt));
     return {

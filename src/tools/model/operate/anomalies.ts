@@ -26,7 +26,10 @@ const ANOMALY_OF: Partial<Record<RequestOutcome, AnswerAnomaly>> = {
   otherAnomaly: 'violation',
 };
 
-/** True if the service's protocol guarantees `property` under this run's settings and faults. */
+/**
+ * Returns true if the service's protocol guarantees `property` under this run's settings and
+ * faults.
+ */
 function declares({ scenario, run }: Simulation, id: string, property: string): boolean {
   const { protocol, given } = SWARM_PROPERTIES.find(({ name }) => name === property)!;
   const service = resolveService(id, scenario.services[id]!);
@@ -35,7 +38,11 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
   return protocol === service.protocol && isUnchanged && given({ scenario, service, faults });
 }
 
-/** Names each anomaly after its outcome. Keeps what audits found in answers that no checker covers. */
+/**
+ * Relabels each anomaly according to its request's outcome in the run's statistics, and drops those
+ * that the statistics do not count. Overdrafts and money errors are kept regardless, because audits
+ * find them in replies that no consistency checker covers.
+ */
 export function byOutcome(simulation: Simulation, wrong: ReadonlyMap<OperationId, WrongAnswer>) {
   const { judge } = counterAt(simulation);
   const counted = new Map<OperationId, WrongAnswer>();

@@ -1,4 +1,7 @@
-/** Tells a stalled system from a slow one, by the latency of the same run without its faults. */
+/**
+ * Distinguishes a stalled system from a merely slow system, by comparing waits with the latency of
+ * the same run without its faults.
+ */
 import { group } from 'd3-array';
 import { isServed } from '../../../engine/history/history.ts';
 import { nearestRankQuantile } from '../../../engine/measure/latency.ts';
@@ -30,9 +33,13 @@ export class Baseline {
     );
   }
 
-  /** The wait that counts as a stall: `least`, or three times the fault-free p99 at the request's site if longer. */
+  /**
+   * Returns how long a request must wait to count as stalled: `least`, or three times the
+   * fault-free p99 latency at the request's site if that is longer.
+   */
   stallThreshold(request: AnyRequest, least: Micros): Micros {
-    // The p99 is of answers within their deadline, so short deadlines settle it without a second simulation.
+    // Skip the second simulation if the deadlines are short. The p99 covers only answers within
+    // their deadline, so it cannot exceed the longest deadline.
     if (P99_TIMES * this.longestDeadline <= least) return least;
     const { now, run } = this.observedRun;
     if (this.p99Cache.at !== now || this.run !== run)
@@ -57,14 +64,15 @@ export class Baseline {
     const simulation = this.faultFreeRun;
     const sent = () => simulation.history.filter(({ invokedAt }) => invokedAt <= now);
     if (simulation.now < now) simulation.runUntil(now);
-    // Look ahead for the open requests: a blockchain has confirmed nothing yet when its first payment is 5 s old.
+    // Simulate ahead until the pending requests finish. Otherwise a slow system would have no
+    // latency yet: a blockchain has confirmed nothing when its first payment is 5 s old.
     for (const { id, deadline } of sent())
       while (simulation.operation(id)!.outcome === null && simulation.now <= deadline)
         simulation.runUntil(simulation.now + SECOND);
-    const answers = sent().filter((one) => isServed(one) && one.finishedAt <= one.deadline);
+    const answers = sent().filter((request) => isServed(request) && request.finishedAt <= request.deadline);
     return new Map(
       Array.from(group(answers, originOf), ([origin, own]) => {
-        const latencies = Float64Array.from(own, (one) => one.finishedAt - one.invokedAt).sort();
+        const latencies = Float64Array.from(own, (request) => request.finishedAt - request.invokedAt).sort();
         return [origin, nearestRankQuantile(latencies, 0.99)!];
       }),
     );

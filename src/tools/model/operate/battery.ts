@@ -1,4 +1,9 @@
-/** Plans the runs of the standard failure tests (the "battery") and of the checklist. */
+/**
+ * Plans the runs of the standard failure tests (the "battery") and of the checklist. The scenario's
+ * own faults are removed, and traffic is added if there is too little. Each test case then injects
+ * one kind of failure, such as a split brain, a latency spike or a cascade of crashes. Failures
+ * that target the leader find it by simulating the run up to the time of the failure.
+ */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
@@ -29,6 +34,10 @@ import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 import { majorityOf } from '../../../engine/quorum.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
 
+/**
+ * The start and end of each test's failure, and the end of its run, relative to the start of the
+ * traffic.
+ */
 const FROM = 5 * SECOND;
 const TO = 20 * SECOND;
 const END = 30 * SECOND;
@@ -62,7 +71,8 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   const { run, scenario } = calm;
   if (rateOf(scenario, start + FROM) >= RATE_MIN) return calm;
   const { crowd, clients } = scenario;
-  // Where there is no background client yet, the added ones wait as long as the clients that exist.
+  // If the scenario has no background clients yet, give the new ones the shortest deadline of the
+  // existing clients.
   const isNew = crowd?.size === 0 && clients.length > 0;
   const patience = isNew ? [{ path: 'crowd.deadline', value: shortestDeadlineOf(scenario) }] : [];
   const crowded =
@@ -80,31 +90,37 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   return { scenario, run: { ...run, interventions } };
 }
 
-/** Multiplies the request rate by `times`, using more or faster clients. Null if no valid scenario can do so. */
+/**
+ * Multiplies the request rate by `times`, using more or faster clients. Returns null if no valid
+ * scenario can do so.
+ */
 function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   const { crowd, clients } = scenario;
   if (crowd?.size) return resolvedWith(run, [{ path: 'crowd.size', value: times * crowd.size }]);
   const loaded = clients.filter(({ workload }) => workload);
   if (loaded.length === 0) return null;
   const twins = Array.from({ length: times - 1 }, (_, n) =>
-    loaded.map((one) => ({ ...one, id: `${one.id}-x${n + 2}` })),
+    loaded.map((client) => ({ ...client, id: `${client.id}-x${n + 2}` })),
   ).flat();
-  const faster = clients.map(({ workload: load, ...one }) => {
+  const faster = clients.map(({ workload: load, ...client }) => {
     const gap = (micros: Micros): Micros => Math.ceil(micros / times);
     return load
-      ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
-      : one;
+      ? { ...client, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
+      : client;
   });
   // Prefer adding clients to speeding them up. A client sends one request at a time, so it can be sped up only if the
   // gap between its requests still exceeds its timeout.
-  const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
+  const fits = faster.every((client) => !('workload' in client) || client.workload.gapMin > client.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
     (fits ? withFields(run, { clients: faster }) : null)
   );
 }
 
-/** The first leader of a replicated service. If there is none, the first service's first host. */
+/**
+ * Returns the leader of the first replicated service that has a leader. If there is none, it
+ * returns the first service's first host.
+ */
 function leaderIn(simulation: Simulation): { service: string; host: string; leads: boolean } {
   const services = Object.entries(simulation.scenario.services);
   for (const [service, { hosts }] of services) {
@@ -196,7 +212,9 @@ export function planBattery(given: Run): BatteryPlan {
   // Add a one-way partition between services: the called service receives the calls, but its replies are lost.
   const callee = places.find((place) => !ofPeers.includes(place));
   if (callee) add('one-way', ids([callee, home]), apart(callee, home, span, true));
-  // Requests to a crashed replica are left out of availability, so if nobody asks a survivor, the clients turn to one.
+  // If no writing client uses a surviving replica, move the clients to a survivor. Requests to
+  // crashed replicas do not count towards availability, so the test would otherwise measure
+  // nothing.
   const survivors = peers.filter((host) => !majority.includes(host));
   const own = scenario.clients.filter(({ service }) => service === leader.service);
   const isAsked = own.some(
@@ -212,7 +230,7 @@ export function planBattery(given: Run): BatteryPlan {
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
   // Plan load tests only if requests take time to process; otherwise nothing can be overloaded.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
-    (one) => one.serviceMicros,
+    (settings) => settings.serviceMicros,
   );
   const twice = hasQueues && underLoad(calm, 2);
   (twice ? [calm, twice, underLoad(calm, 4)] : []).forEach((loaded, doublings) => {

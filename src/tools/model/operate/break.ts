@@ -1,4 +1,11 @@
-/** Searches random runs for the fewest and shortest faults that cause a violation, lost write or outage. */
+/**
+ * Implements "Break my system": searches for the fewest and shortest faults that cause a violation,
+ * a lost write or an outage in a scenario.
+ *
+ * Each trial draws random faults and requests from its seed, and checks the run's incident report
+ * for the goal. A successful trial is shrunk greedily, first to fewer faults and requests and then
+ * to shorter faults. Later trials draw only fewer faults than the best result so far.
+ */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { cutOff, placesIn } from '../../../engine/scenario/failures.ts';
@@ -83,7 +90,7 @@ function drawFaults(
   const partitions = [
     ...cuts.filter(({ oneWay }) => !oneWay).map((cut) => cut.fibres),
     ...around.map((place) =>
-      cutOff(scenario, [place], span).flatMap((one) => (one.kind === 'cut' ? one.fibres : [])),
+      cutOff(scenario, [place], span).flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : [])),
     ),
   ].filter(({ length }) => length > 0 && length <= most);
   const faults = new Map<string, Fault>();
@@ -123,7 +130,7 @@ function drawRequests(
   const all = phonesOf(scenario);
   const { service, key } = all.length > 0 ? dice.oneOf(all) : { service: '', key: '' };
   const sharing = all.filter(
-    (one) => goal === 'outage' || (one.service === service && one.key === key),
+    (phone) => goal === 'outage' || (phone.service === service && phone.key === key),
   );
   const phones =
     sharing.length > PHONES_MAX ? dice.subsetOf(sharing).slice(0, PHONES_MAX) : sharing;
@@ -171,12 +178,13 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 
 const sentIn = ({ requests, unsentRequests }: Incident): number => requests - unsentRequests;
 
-const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
+const clientOf = (intervention: Intervention): string => ('client' in intervention ? intervention.client : '');
 
 /**
- * Shrinks a failing run to fewer requests and fewer, shorter faults. If `goal` is an outage, it keeps each remaining
- * client's counted requests and shortens all faults together. Otherwise idle time or two separate failovers could look
- * like one long outage.
+ * Shrinks a failing run to fewer requests and fewer, shorter faults.
+ *
+ * If `goal` is an outage, it removes whole clients instead of single requests, and shortens all
+ * faults together. Otherwise idle time or two separate failovers could look like one long outage.
  */
 function shrunk(
   found: FaultTrial,
@@ -214,7 +222,8 @@ function shrunk(
     (goal === 'outage' ? dropPhones : dropRequests)();
   }
   if (goal === 'outage') {
-    // Unsent requests go first, or the shortened outage could come to rest on one.
+    // First remove the requests that were never sent. Otherwise the shortened outage could depend
+    // on such a request.
     dropRequests(sentIn(reached(trial)!));
     shorten(() => true, ['to']);
     // Remove a request only if that leaves the number of requests sent unchanged.
@@ -223,17 +232,21 @@ function shrunk(
   return trial;
 }
 
-/** The table's first case that loses a write. No random fault destroys a disk, or restarts every machine. */
+/**
+ * Returns the first case in the table of survived failures that loses a write. The table covers
+ * failures that the random search never draws, such as a destroyed disk or a restart of every
+ * machine.
+ */
 function lossIn(table: SurvivalTable): BreakFinding | null {
   const outcome = table.flatMap(({ outcomes }) => outcomes).find(losesWrites);
   if (!outcome) return null;
   const { run } = outcome.replay;
   const { timeline, duration: until } = run.scenario as Scenario;
   const to = timeline.find(({ kind }) => /heal|restart|resume|unblock/.test(kind))?.at ?? until;
-  const faults = timeline.flatMap(({ at: from, ...one }): Fault[] => {
-    if (one.kind === 'cut') return one.fibres.map((target) => ({ kind: 'cut', target, from, to }));
-    return one.kind === 'crash' || one.kind === 'pause'
-      ? [{ kind: one.kind, target: one.host, from, to }]
+  const faults = timeline.flatMap(({ at: from, ...event }): Fault[] => {
+    if (event.kind === 'cut') return event.fibres.map((target) => ({ kind: 'cut', target, from, to }));
+    return event.kind === 'crash' || event.kind === 'pause'
+      ? [{ kind: event.kind, target: event.host, from, to }]
       : [];
   });
   const incident = incidentOf(new Watch(run).runUntil(until));

@@ -1,6 +1,9 @@
 import type { Intervention } from '../../../engine/scenario/types.ts';
 
-/** The classes of failed or inconsistent requests in an incident report, by precedence. docs/measures.md defines them. */
+/**
+ * The classes of failed or inconsistent requests in an incident report, in order of precedence.
+ * docs/measures.md defines them.
+ */
 export const INCIDENT_CLASSES = [
   'bug',
   'outage',
@@ -12,6 +15,7 @@ export const INCIDENT_CLASSES = [
 ] as const;
 export type IncidentClass = (typeof INCIDENT_CLASSES)[number];
 
+/** The reasons why a request can go unanswered, each with its incident class. */
 export const UNANSWERED = {
   'replica-down': 'outage',
   'replica-unreachable': 'outage',
@@ -47,11 +51,11 @@ export type AnswerAnomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdra
 const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];
 const REPAIRS = ['heal', 'restart', 'unblock', 'release', 'resume'];
 
-/** True if the intervention sets a link's loss or delay, or a disk's delay. */
-const isCondition = (one: Intervention): one is Extract<Intervention, { kind: 'set' }> =>
-  one.kind === 'set' && /^(fibres|hosts)\./.test(one.path);
+/** Returns true if the intervention sets a link's loss or delay, or a disk's delay. */
+const isCondition = (intervention: Intervention): intervention is Extract<Intervention, { kind: 'set' }> =>
+  intervention.kind === 'set' && /^(fibres|hosts)\./.test(intervention.path);
 
-export const beginsFault = (one: Intervention): boolean =>
-  isCondition(one) ? one.value > 0 : FAULTS.includes(one.kind);
-export const repairsFault = (one: Intervention): boolean =>
-  isCondition(one) ? one.value === 0 : REPAIRS.includes(one.kind);
+export const beginsFault = (intervention: Intervention): boolean =>
+  isCondition(intervention) ? intervention.value > 0 : FAULTS.includes(intervention.kind);
+export const repairsFault = (intervention: Intervention): boolean =>
+  isCondition(intervention) ? intervention.value === 0 : REPAIRS.includes(intervention.kind);

@@ -1,4 +1,14 @@
-/** Picks the steps that explain a failure, by walking back from it along messages and each replica's changes. */
+/**
+ * Selects the few steps of a run that explain why a user's protocol failed. A step is one call of
+ * an event handler on one replica.
+ *
+ * The run is replayed with a `StepRecorder`. A shortest-path search then walks backwards from the
+ * steps at which the failure appears, and from the step after which the run began to look unsafe.
+ * It follows two kinds of edge: from a message's receiver to its sender, and from a step to the
+ * same replica's previous relevant change of state. The nearest steps are kept. Two more groups are
+ * added: the steps that last wrote the state that the failing steps saw, and the latest steps that
+ * truncated a log or committed too early.
+ */
 import type { OperationId } from '../../../../engine/model.ts';
 import { loadedSandbox } from '../../../../engine/protocol/custom/load.ts';
 import { ProtocolError } from '../../../../engine/protocol/custom/problem.ts';
@@ -17,12 +27,16 @@ import { StepRecorder } from './recorder.ts';
 import type { CauseStep, Explanation } from './types.ts';
 import { isMajority } from '../../../../engine/quorum.ts';
 
-/** The walk's share of the steps. The last writers of the failing state, and the hazards, come on top. */
+/**
+ * The number of steps that the backward search selects. The last writers of the failing state and
+ * the hazards (see `hazardsIn`) are shown in addition.
+ */
 const STEPS_SHOWN = 22;
 const HAZARDS_SHOWN = 8;
-/** How far apart the walk counts two steps. */
+/** The length of an edge in the backward search, by the reason that the earlier step matters. */
 const DISTANCE = { message: 1, restart: 1, log: 2, other: 3 };
 
+/** Replays the run up to `until`, and returns the recorder with its steps. */
 function record(run: Run, until: number): StepRecorder {
   const sandbox = loadedSandbox();
   const { lines } = sandbox.outline(protocolSourceOf(run) ?? protocolSourcesIn(run)[0]!);
@@ -36,12 +50,16 @@ function record(run: Run, until: number): StepRecorder {
     );
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    // A run in which the code throws is explained up to that very moment.
+    // If the user's code threw, record the throwing step too, so that the explanation ends with it.
     if (error.step) recorder.threw(until, error.step);
   }
   return recorder;
 }
 
+/**
+ * Returns the steps at which the failure appears. They are the starting points of the backward
+ * search.
+ */
 function failingSteps({ steps }: StepRecorder, failure: Failure | null): CauseStep[] {
   if (!failure) return steps.slice(-1);
   if (failure.raft)
@@ -49,7 +67,8 @@ function failingSteps({ steps }: StepRecorder, failure: Failure | null): CauseSt
       const own = steps.filter((step) => step.replica === replica && step.at === at);
       return own.find(({ declared }) => declared?.role === role) ?? own;
     });
-  // Requests keep coming, so a member's last step of another kind says more about what it waits for.
+  // For a stall, take each member's last step that did not handle a client's request. Requests keep
+  // arriving regardless, so they do not show what the member is waiting for.
   if (failure.calm)
     return failure.calm.members.map((member) =>
       steps.findLast(({ replica, trigger }) => replica === member && trigger.kind !== 'request')!,
@@ -68,7 +87,10 @@ function failingSteps({ steps }: StepRecorder, failure: Failure | null): CauseSt
   });
 }
 
-/** Where the messages of a request that got no answer ended. */
+/**
+ * Returns up to three of the last steps in the chain of messages that began at `first`. They show
+ * how far an unanswered request got.
+ */
 function lastConsequences(steps: readonly CauseStep[], first: CauseStep): CauseStep[] {
   const reached = [first];
   for (const { sent } of reached)
@@ -76,7 +98,10 @@ function lastConsequences(steps: readonly CauseStep[], first: CauseStep): CauseS
   return reached.slice(1, STEPS_SHOWN / 2).slice(-3);
 }
 
-/** The step after which the run no longer looked safe. The bug usually is there, some way before the failure. */
+/**
+ * Returns the step from which the run looked unsafe without interruption until step `last`. The bug
+ * is usually in that step, some time before the visible failure.
+ */
 function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseStep | undefined {
   const all: ReplicaSummary[] = [];
   const confirmed = new Set<OperationId>();
@@ -97,7 +122,10 @@ function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseSt
   return suspect;
 }
 
-/** The steps that removed entries, or committed one that no majority held. The harm can show long after. */
+/**
+ * Returns the ids of the steps that removed log entries, or committed an entry that no majority
+ * held. Such a step can cause a failure much later.
+ */
 function hazardsIn({ steps, summaries }: StepRecorder): number[] {
   const all: ReplicaSummary[] = [];
   return steps.flatMap(({ id, replica }) => {
@@ -112,7 +140,10 @@ function hazardsIn({ steps, summaries }: StepRecorder): number[] {
   });
 }
 
-/** By step: how far it is from the replica's next one, or undefined if it changed nothing that a reader needs. */
+/**
+ * Returns, for each step, the length of the edge that leads to it from a later step of the same
+ * replica. The length is undefined if the step changed nothing that is worth showing.
+ */
 function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
   const latest: ReplicaSummary[] = [];
   return steps.map(({ id, replica, trigger, changes }) => {
@@ -126,7 +157,8 @@ function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
     if (!isSameLog || before.stamp[1] !== after.stamp[1]) return DISTANCE.log;
     const fields = ['role', 'term', 'votedFor', 'commitIndex'] as const;
     const isRaft = after.isDeclared || after.log.length > 0;
-    // What a candidate changes is its count of votes, and each vote is a part of the cause.
+    // Any change of a candidate's state matters, because it is usually a counted vote, and each
+    // vote helps to explain the election.
     const matters =
       fields.some((name) => before[name] !== after[name]) ||
       ((!isRaft || after.role === 'candidate') && changes.length > 0);
@@ -134,7 +166,10 @@ function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
   });
 }
 
-/** `failure` is null if the code throws. */
+/**
+ * Replays the run up to `until`, and returns the steps that led to `failure`, together with the
+ * full trace. Pass null as `failure` if the run ends because the user's code throws.
+ */
 export function explain(run: Run, until: number, failure: Failure | null): Explanation {
   const recorder = record(run, until);
   const { steps } = recorder;

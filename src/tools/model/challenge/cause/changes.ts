@@ -1,14 +1,23 @@
-/** Compares a replica's fields before and after a step. */
+/**
+ * Computes a short, readable diff of a replica's state before and after one call of an event
+ * handler. Values are compared as JSON. A long value is reduced to the members that changed, or
+ * else to an excerpt around the first difference.
+ */
 import type { StateChange } from './types.ts';
 
-/** The JSON of each field, by its name. */
+/** A map from each field's name to its value as JSON. */
 type Fields = ReadonlyMap<string, string>;
 
+/** The most characters that are shown of a value. */
 const VALUE_MAX = 80;
+/** The most characters of a member that `outline` shows in full. */
 const OUTLINED_MAX = 24;
-/** How much of a long value may precede its first difference. */
+/** The most characters that are shown before the first difference in a long value. */
 const CONTEXT_MAX = 40;
-/** Removing the first item of an array changes all the others, which one excerpt shows better. */
+/**
+ * The most changed members that are listed separately. With more, as when removing an array's first
+ * item shifts all the others, a single excerpt is clearer.
+ */
 const MEMBERS_MAX = 4;
 
 const accessor = (key: string): string =>
@@ -16,7 +25,10 @@ const accessor = (key: string): string =>
     ? `.${key}`
     : `[${/^(?:0|[1-9]\d*)$/.test(key) ? key : JSON.stringify(key)}]`;
 
-/** The members of a value, each with the code that reads it. The sandbox stores a Set or Map under a key of its own. */
+/**
+ * Returns the members of a value, each with the JavaScript accessor that reads it, such as `.term`
+ * or `[3]`. The sandbox serializes a Set or Map as an object with the key `new Set` or `new Map`.
+ */
 function membersOf(value: unknown): [code: string, member: unknown][] {
   if (typeof value !== 'object' || value === null || 'new Set' in value) return [];
   const entries = 'new Map' in value && value['new Map'];
@@ -30,7 +42,10 @@ const fieldsWithin = (field: string, json: string): Fields =>
     membersOf(JSON.parse(json)).map(([code, member]) => [field + code, JSON.stringify(member)]),
   );
 
-/** The fields of `node.state` or `node.disk`. One that is itself a number or a Set is a single field. */
+/**
+ * Splits the JSON of `node.state` or `node.disk` into its fields. If the whole value has no
+ * members, such as a number or a Set, it becomes a single field named `owner`.
+ */
 export function topFields(owner: string, json: string): Fields {
   const fields = fieldsWithin(owner, json);
   return fields.size > 0 || json === '{}' ? fields : new Map([[owner, json]]);
@@ -41,18 +56,24 @@ const changedNames = (before: Fields, after: Fields): string[] =>
     (name) => before.get(name) !== after.get(name),
   );
 
-/** Empty if the value is better shown as a whole. */
+/**
+ * Returns the changes to the members of a long value, or an empty list if the value is better shown
+ * as a whole.
+ */
 function changedMembers(field: string, before: string, after: string): StateChange[] {
   const old = fieldsWithin(field, before);
   const current = fieldsWithin(field, after);
   const isReplaced = ![...old.keys()].some((name) => current.has(name));
-  // The limit on a name also bounds the recursion.
+  // Give up if a member's name gets too long. This also limits the depth of the recursion.
   if (isReplaced || changedNames(old, current).some(({ length }) => length > VALUE_MAX)) return [];
   const changes = changesBetween(old, current);
   return changes.length <= MEMBERS_MAX ? changes : [];
 }
 
-/** Where to begin showing two long values: at an item shortly before they differ. */
+/**
+ * Returns the offset at which the excerpts of two long values start: the start of an item shortly
+ * before their first difference.
+ */
 function excerptStart(before: string, after: string): number {
   let same = 0;
   while (same < before.length && before[same] === after[same]) same++;
@@ -69,7 +90,10 @@ function excerpt(json: string | undefined, from: number): string | undefined {
 
 const isObject = (json = ''): boolean => json.startsWith('{');
 
-/** A long object with its long members left out, so that the first of them does not hide all the others. */
+/**
+ * Abbreviates each long member of a long object, so that the first member does not push all the
+ * others out of the excerpt.
+ */
 function outline(json: string | undefined): string | undefined {
   if (!json || !isObject(json) || json.length <= VALUE_MAX) return json;
   const members = Object.entries(JSON.parse(json) as object).map(([key, member]) => {
@@ -79,7 +103,10 @@ function outline(json: string | undefined): string | undefined {
   return members.length > 1 ? `{${members.join(',')}}` : json;
 }
 
-/** A long value gives one change for each member that differs. */
+/**
+ * Returns the fields that differ, with their old and new values. A long value is reported as one
+ * change for each member that differs.
+ */
 export function changesBetween(before: Fields, after: Fields): StateChange[] {
   return changedNames(before, after).flatMap((field) => {
     const old = before.get(field);
@@ -94,7 +121,11 @@ export function changesBetween(before: Fields, after: Fields): StateChange[] {
   });
 }
 
-/** The list's length does not show that an entry was overwritten. Later entries went with the first. */
+/**
+ * Returns the change to the first log entry that was overwritten, if any. The list's length alone
+ * would not reveal it. Later entries are not reported, because they were truncated together with
+ * the first.
+ */
 export function overwrittenEntry(
   before: readonly string[],
   after: readonly string[],

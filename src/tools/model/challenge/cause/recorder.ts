@@ -1,4 +1,8 @@
-/** Records every step of a run: what caused it, what it changed, and from which lines. */
+/**
+ * Records every step of a run of a user's protocol. A step is one call of an event handler on one
+ * replica. Its record has the event that triggered it, the state that it changed, the messages that
+ * it sent, and the source lines involved.
+ */
 import type { ReplyMessage } from '../../../../engine/kernel/envelopes.ts';
 import type { Flight, RunObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Input, Micros, ProtocolTypes } from '../../../../engine/model.ts';
@@ -24,6 +28,7 @@ const HANDLER_OF: Record<Trigger['kind'], Handler> = {
   request: 'onRequest',
   message: 'onMessage',
 };
+/** The methods of `node` whose calls are recorded, because they send, store or answer something. */
 const EFFECTS = new Set([
   'send',
   'broadcast',
@@ -34,7 +39,11 @@ const EFFECTS = new Set([
   'list.truncate',
 ]);
 
-/** The outermost function only dispatches, and the innermost is often a helper that many events share. */
+/**
+ * Returns the most informative line of a call stack: the line in the function that the event
+ * handler called. The outermost function usually only dispatches, and the innermost is often a
+ * helper that many events share.
+ */
 const handlingLine = (stack: TracedCall['lines']): number | undefined => stack.at(-2) ?? stack[0];
 
 function fieldsOf({ memory, disk, list, store }: CustomState): Map<string, string> {
@@ -45,10 +54,18 @@ function fieldsOf({ memory, disk, list, store }: CustomState): Map<string, strin
 
 export class StepRecorder implements RunObserver {
   readonly steps: CauseStep[] = [];
-  /** By step: its replica as the search would see it. */
+  /**
+   * For each step, a summary of its replica's state afterwards, in the form that the search for
+   * bugs uses.
+   */
   readonly summaries: ReplicaSummary[] = [];
-  /** By step: the earlier steps that last wrote a part of the state which it found. */
+  /**
+   * For each step, the ids of the earlier steps that last wrote some part of the replica's state.
+   */
   readonly writersBefore: number[][] = [];
+  /**
+   * For each intervention on a single message, in order, the kind of the message that it affected.
+   */
   readonly touchedKinds: (string | undefined)[] = [];
   private isTouchDue = false;
   private readonly writers: Writers[] = [];
@@ -63,7 +80,10 @@ export class StepRecorder implements RunObserver {
   private readonly messages = new Map<number, CauseMessage>();
   private calls: TracedCall[] = [];
   private lastCalls: readonly TracedCall[] = [];
-  /** A duplicate has the payload of its original. */
+  /**
+   * The recorded messages by payload object. A duplicate shares the payload of its original, so
+   * this map finds the step that first sent it.
+   */
   private readonly firstSent = new Map<unknown, CauseMessage>();
   /** The message that the next step handles. */
   private arrived: CauseMessage | undefined;
@@ -141,7 +161,8 @@ export class StepRecorder implements RunObserver {
   sent({ id, from, to, payload, sentAt }: Flight): void {
     const step = this.steps.at(-1);
     if (from < 0 || !step) return;
-    // A replica that is down refuses without a step.
+    // Record a reply to a client only if the last step sent it. A replica that is down refuses
+    // requests without running a handler.
     if (to < 0) {
       if (step.replica === from && step.at === sentAt)
         step.answered.push((payload as ReplyMessage).id);

@@ -1,20 +1,29 @@
 import type { Micros, OperationId, ReplicaId } from '../../../../engine/model.ts';
 import type { DeclaredState } from '../../../../engine/protocol/custom/declaration.ts';
 
+/** A message between two replicas of a user's protocol, as an explanation of a failure shows it. */
 export interface CauseMessage {
   readonly from: ReplicaId;
   readonly to: ReplicaId;
-  /** Its first short text, such as the value of `type`. Like `json`, this is the user's text. */
+  /**
+   * The first short string in the message, such as the value of `type`. Like `json`, this text
+   * comes from the user's code.
+   */
   readonly kind: string;
   readonly json: string;
   readonly sentAt: Micros;
-  /** The line of the call that sent it. */
+  /** The source line of the call that sent the message. */
   readonly line: number | undefined;
-  /** The ids of the steps that sent and received it. `receivedBy` is null if it was lost, or is still on its way. */
+  /** The id of the step that sent the message. */
   readonly sentBy: number;
+  /**
+   * The id of the step that received the message, or null if the message was lost or is still in
+   * flight.
+   */
   receivedBy: number | null;
 }
 
+/** The event that caused a handler to run. */
 export type Trigger =
   | { readonly kind: 'start' | 'restart' }
   | { readonly kind: 'timer'; readonly name: string }
@@ -22,22 +31,31 @@ export type Trigger =
   | { readonly kind: 'message'; readonly message: CauseMessage };
 
 export interface StateChange {
-  /** As the code names it: `disk.term`, `state.pending[7].acks`, `list`, or the wallet's key. */
+  /**
+   * The field's name as the user's code would write it: `disk.term`, `state.pending[7].acks`,
+   * `list`, or the wallet's key.
+   */
   readonly field: string;
-  /** JSON; of a long value, an outline or the part around the first difference. Undefined for a field that does not exist. A list is given by its length. */
+  /**
+   * The old value as JSON, or undefined if the field did not exist. A long value is abbreviated,
+   * and the field `list` is given as its length. `after` is the new value in the same form.
+   */
   readonly before: string | undefined;
   readonly after: string | undefined;
 }
 
-/** One run of a handler. */
+/** One call of an event handler on one replica. */
 export interface CauseStep {
-  /** Its place among all steps of the run. */
+  /** The step's index among all steps of the run. */
   readonly id: number;
   readonly at: Micros;
   readonly replica: ReplicaId;
   readonly trigger: Trigger;
-  /** The handler's first line, and the line that led to each call that sent, stored or answered something. */
+  /** The first source line of the handler. */
   readonly handlerLine: number | undefined;
+  /**
+   * The calls that sent, stored or answered something, each with the source line that led to it.
+   */
   readonly calls: readonly { readonly method: string; readonly line: number }[];
   readonly changes: readonly StateChange[];
   readonly sent: CauseMessage[];
@@ -46,24 +64,31 @@ export interface CauseStep {
   readonly answered: OperationId[];
   /** Set if the handler stopped with an error. The run ends with this step. */
   readonly hasThrown?: true;
-  /** The replica after the step, if the code exports `raftState`. */
+  /** The replica's Raft state after the step, or null if the code does not export `raftState`. */
   readonly declared: Omit<DeclaredState, 'missing' | 'texts'> | null;
 }
 
 /** The few steps that led to a failure. */
 interface Cause {
-  /** In the order of time. A message's other end may be a step that is left out. */
+  /**
+   * The selected steps in chronological order. A message's sender or receiver may be a step that
+   * was not selected.
+   */
   readonly steps: readonly CauseStep[];
-  /** The ids of the steps at which the failure shows. */
+  /** The ids of the steps at which the failure appears. */
   readonly failing: readonly number[];
   /** How many steps the run has in all. */
   readonly stepCount: number;
 }
 
+/** The result of tracing a failure of a user's protocol back to its cause. */
 export interface Explanation {
   readonly cause: Cause;
-  /** Every step of the run, by its id. */
+  /** Every step of the run, indexed by its id. */
   readonly trace: readonly CauseStep[];
-  /** For each of the run's interventions on one message, in order: the kind that the code gives that message. */
+  /**
+   * For each of the run's interventions on a single message, in order, the kind of that message
+   * (see `CauseMessage`).
+   */
   readonly touchedKinds: readonly (string | undefined)[];
 }

@@ -1,7 +1,10 @@
-/** Remembers which step last wrote each part of a replica's state. */
+/** Tracks which step (call of an event handler) last wrote each part of a replica's state. */
 import type { CustomState } from '../../../../engine/protocol/custom/types.ts';
 
-/** A table by replica counts member by member. A larger one counts as a whole. */
+/**
+ * The most members of a nested object or array that are tracked separately, which is enough for a
+ * table with one entry per replica. A larger value is tracked as a whole.
+ */
 const MEMBERS_MAX = 8;
 
 function partsOf({ memory, disk, list, timers }: CustomState): Map<string, string> {
@@ -20,11 +23,17 @@ function partsOf({ memory, disk, list, timers }: CustomState): Map<string, strin
 
 export class Writers {
   private parts = new Map<string, { readonly json: string; readonly step: number }>();
-  /** By timer that is not pending: the step that let it lapse. */
+  /**
+   * For each timer that is no longer pending, the step after which it had fired or been cancelled
+   * without being set again.
+   */
   private readonly lapsed = new Map<string, number>();
   private timers: string[] = [];
 
-  /** The steps that made the state what it is. Whatever the next step reads, its writer is among them. */
+  /**
+   * Returns the ids of the steps that wrote the current state. They include the last writer of
+   * anything that the next step can read.
+   */
   get steps(): number[] {
     const lapsed = [...this.lapsed.values()].slice(-MEMBERS_MAX);
     return [...new Set([...Array.from(this.parts.values(), ({ step }) => step), ...lapsed])];

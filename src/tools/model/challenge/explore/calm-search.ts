@@ -1,6 +1,9 @@
 /**
- * Ends copies of the search's runs in a calm. It has random numbers and a cache of its own, so the search for safety
- * bugs plays the same runs with it as without.
+ * Searches for liveness bugs in a user's protocol. It copies a run of the safety search and appends
+ * a "calm": a fault-free period in which a group of replicas must make progress (see `../calm.ts`).
+ *
+ * It has its own random generator and event cache, so the safety search plays the same runs whether
+ * or not liveness is tested.
  */
 import { EventCache } from '../../../../engine/protocol/custom/event-cache.ts';
 import { loadedSandbox } from '../../../../engine/protocol/custom/load.ts';
@@ -16,11 +19,18 @@ import type { Finding } from './explore.ts';
 import { longestTimer } from './moves.ts';
 import { majorityOf } from '../../../../engine/quorum.ts';
 
-/** A protocol without timers still needs a few round trips. */
+/**
+ * The minimum of the timeout from which a calm's length is computed. Even a protocol without timers
+ * needs a few round trips.
+ */
 const TIMEOUT_MIN = ms(300);
 
-/** The search's own logs stay short. So this percentage of calms follows a busy period of another majority. */
-const BUSY = { percent: 6, rounds: 12 };
+/**
+ * The percentage of calms that are preceded by a busy period, and the rounds of requests in that
+ * period. A separately drawn majority serves those requests, which leaves the other replicas far
+ * behind. The safety search alone produces only short logs.
+ */
+const BUSY_PERIOD = { percent: 6, rounds: 12 };
 
 export class CalmSearch {
   runs = 0;
@@ -34,12 +44,16 @@ export class CalmSearch {
     this.dice = new SeededRandom(seed);
   }
 
-  /** In the units of `Explorer.spent`. */
+  /** Returns the work done so far, in the weighted event count that `Explorer.spent` uses. */
   get spent(): number {
     return this.cache.events + NEW_EVENT * this.cache.misses + NEW_RUN * this.runs;
   }
 
-  /** Returns the run if it stays stuck or throws. Safety is not watched here, so only a replay can give the verdict. */
+  /**
+   * Appends a calm to a copy of the execution, and returns the run if it makes no progress or the
+   * code throws. Safety is not checked during the calm, so the caller must replay the run to get a
+   * verdict.
+   */
   follow(execution: Execution): (Finding & { readonly calm: Calm }) | undefined {
     const { faults, safety } = execution;
     if (safety.violations.length > 0) return undefined;
@@ -58,8 +72,8 @@ export class CalmSearch {
       return true;
     };
     const isStuck = (): boolean => {
-      if (calm.change && this.dice.chance(BUSY.percent)) {
-        keepBusy(simulation, { ...calm, members: this.drawMembers(execution) }, BUSY.rounds);
+      if (calm.change && this.dice.chance(BUSY_PERIOD.percent)) {
+        keepBusy(simulation, { ...calm, members: this.drawMembers(execution) }, BUSY_PERIOD.rounds);
         calm = { ...calm, from: simulation.now };
       }
       return staysStuck(simulation, calm, advance);
@@ -72,11 +86,15 @@ export class CalmSearch {
     const busy = simulation.run.interventions
       .slice(faults.steps.flat().length)
       .filter(({ at }) => at <= calm.from);
-    const steps = [...faults.steps, ...busy.map((one) => [one])];
+    const steps = [...faults.steps, ...busy.map((intervention) => [intervention])];
     return { run: { ...simulation.run, interventions: [] }, steps, until: calm.from, calm };
   }
 
-  /** A bare majority needs every member, so it shows far more than all replicas do. Without its leader it must also elect. */
+  /**
+   * Chooses the replicas that stay connected during the calm. Usually this is a bare majority,
+   * which exposes far more bugs than the full cluster because every member is needed. Sometimes it
+   * excludes the leader, to force an election.
+   */
   private drawMembers({ simulation: { replicas }, coordinator }: Execution): number[] {
     const { dice } = this;
     const members = new Set(replicas.map(({ id }) => id));

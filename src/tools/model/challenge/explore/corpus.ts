@@ -1,27 +1,39 @@
-/** The executions worth varying: one for each behaviour seen so far. Rare behaviours are chosen most. */
+/**
+ * The corpus of the coverage-guided search: saved executions from which new runs continue. It holds
+ * the shortest known execution for each behaviour, which is a string that describes a step
+ * abstractly (see `coverage.ts`). Behaviours come in several grains, or levels of abstraction, and
+ * each grain has its own entries.
+ *
+ * Selection favours short executions whose behaviour was rarely reached and rarely chosen.
+ */
 import type { SeededRandom } from '../../../../engine/dice.ts';
 import type { Execution } from './execution.ts';
 
 interface Entry {
   execution: Execution;
-  /** How many runs have reached the behaviour, and how many have started from it. */
+  /** The number of runs that have reached the behaviour. */
   reached: number;
+  /** The number of runs that have started from this entry. */
   chosen: number;
+  /** The last run that reached the behaviour, so that each run is counted only once. */
   lastRun: number;
 }
 
-/** For each grain. An execution takes some 50 KB. */
+/** The most entries for each grain. An execution takes about 50 KB. */
 const ENTRIES_MAX = 600;
-/** The least worn of so many entries is chosen. */
+/**
+ * The size of the tournament: `choose` samples this many entries, and takes the entry with the
+ * lowest penalty.
+ */
 const TOURNAMENT = 6;
 
-const wear = ({ reached, chosen, execution }: Entry): number =>
+const penaltyOf = ({ reached, chosen, execution }: Entry): number =>
   (2 + reached + 3 * chosen) * (10 + execution.length);
 
 export class Corpus {
   private readonly grains: { byBehaviour: Map<string, Entry>; entries: Entry[] }[] = [];
 
-  /** How many runs have started from it. */
+  /** The number of runs that have started from this corpus. */
   runs = 0;
 
   get size(): number {
@@ -50,13 +62,14 @@ export class Corpus {
     }
   }
 
+  /** Returns a copy of a stored execution to continue from, or undefined if the corpus is empty. */
   choose(dice: SeededRandom): Execution | undefined {
     if (this.grains.length === 0) return undefined;
     const { entries } = dice.oneOf(this.grains);
     let best = dice.oneOf(entries);
     for (let round = 1; round < TOURNAMENT; round++) {
       const rival = dice.oneOf(entries);
-      if (wear(rival) < wear(best)) best = rival;
+      if (penaltyOf(rival) < penaltyOf(best)) best = rival;
     }
     best.chosen++;
     this.runs++;

@@ -1,38 +1,56 @@
 /**
- * The behaviour that a step shows, at several grains. Terms and indexes count only by their order, and replicas only by
- * their state, so that runs which differ in nothing else count as one.
+ * Defines coverage for the search for bugs. Each step (one call of an event handler) is reduced to
+ * a few strings, called behaviours, one for each level of abstraction (grain). A step with a new
+ * behaviour is worth continuing from.
+ *
+ * Terms and log indexes are represented only by their relative order, and replicas only by their
+ * state. So runs that differ only in absolute numbers or replica ids have the same behaviours.
  */
 import { commonLength } from '../../../../engine/measure/raft-safety.ts';
 import type { ReplicaSummary } from './views.ts';
 
 export interface ObservedStep {
   readonly replica: number;
-  /** The message's variant and its age, the request's kind, the timer's name, or a restart. */
+  /**
+   * What triggered the step: a message's variant and how its term compares with the replica's, a
+   * request's kind, a timer's name, or a restart.
+   */
   readonly trigger: string;
+  /** The variants of the messages, and the outcomes of the replies, that the step sent. */
   readonly sent: string;
+  /** True if the replica appears to have become the leader in this step. */
   readonly takesOver: boolean;
   readonly before: ReplicaSummary;
-  /** Every replica after the step. */
+  /** The state of every replica after the step. */
   readonly all: readonly ReplicaSummary[];
-  /** The kinds of message that are held for the replica, and whether it has restarted in its current term. */
+  /** The kinds of message that the search is holding back from the replica. */
   readonly held: string;
+  /** True if the replica has restarted in its current term. */
   readonly hasRestarted: boolean;
-  /** The greatest stamp that a client has been told. */
+  /** The highest version stamp (time and id) that a reply to a client has contained. */
   readonly latestAnswered: readonly [number, number];
 }
 
+/** Returns '<', '=' or '>', according to how `a` compares with `b`. */
 export const order = (a: number, b: number): string => (a < b ? '<' : a > b ? '>' : '=');
 const stampOrder = (a: readonly number[], b: readonly number[]): string =>
   order(a[0]!, b[0]!) + (a[0] === b[0] && a[1] !== b[1] ? '!' : '');
 const termAt = ({ log }: ReplicaSummary, length: number): number => log[length - 1]?.term ?? 0;
 
 const rankIn = (values: readonly number[], value: number): number =>
-  new Set(values.filter((one) => one < value)).size;
+  new Set(values.filter((other) => other < value)).size;
 
-/** More terms than this, in the parts of the logs that differ, add nothing new. */
+/**
+ * The most distinct terms in the diverging parts of the logs. Logs with more terms all count as the
+ * same behaviour.
+ */
 const TERMS_MAX = 3;
 
-/** For each replica, its log after the part that all share: runs of equal terms, and a mark on what is committed. */
+/**
+ * Describes each replica's log after the prefix that all logs share. Each run of entries with the
+ * same term becomes the rank of that term, and a final `|` means that the replica has committed
+ * beyond the prefix.
+ */
 function logShapes(all: readonly ReplicaSummary[]): string[] {
   const from = Math.min(...all.map(({ log }) => commonLength(all[0]!.log, log)));
   const terms = all.flatMap(({ log }) => log.slice(from).map(({ term }) => term));
@@ -47,7 +65,7 @@ function logShapes(all: readonly ReplicaSummary[]): string[] {
 
 const asSet = (texts: readonly string[]): string => [...new Set(texts)].sort().join();
 
-function changeOf({ trigger, sent, before }: ObservedStep, own: ReplicaSummary): string {
+function describeChange({ trigger, sent, before }: ObservedStep, own: ReplicaSummary): string {
   const common = commonLength(before.log, own.log);
   return [
     trigger,
@@ -60,7 +78,7 @@ function changeOf({ trigger, sent, before }: ObservedStep, own: ReplicaSummary):
   ].join();
 }
 
-/** One text for each grain. */
+/** Returns the step's behaviours: one string for each grain. */
 export function behavioursOf(step: ObservedStep): string[] {
   const { replica, takesOver, all, held, hasRestarted, latestAnswered } = step;
   const own = all[replica]!;
@@ -71,7 +89,7 @@ export function behavioursOf(step: ObservedStep): string[] {
     others.map(({ role, term }) => (term === own.term ? role : order(own.term, term))),
   );
   return [
-    `${changeOf(step, own)} ${stampOrder(own.stamp, latestAnswered)}`,
+    `${describeChange(step, own)} ${stampOrder(own.stamp, latestAnswered)}`,
     `${own.role} ${vote} ${hasRestarted} ${rivals}`,
     `${own.role} ${own.detail} ${held} ${order(own.commitIndex, own.log.length)}`,
     asSet(shapes),

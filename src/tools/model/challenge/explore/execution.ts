@@ -1,4 +1,10 @@
-/** A simulation that the search advances event by event, with all that it has seen and done so far. */
+/**
+ * An `Execution` is a simulation that the search for bugs advances event by event. It also holds
+ * the faults injected so far, a summary of each replica, and the state of the safety checks. It can
+ * be cloned at any point, so that many runs can continue from the same prefix.
+ *
+ * All clones share one `SearchObserver`, so only one execution may advance at a time.
+ */
 import type { ReplyMessage } from '../../../../engine/kernel/envelopes.ts';
 import type { Flight, RunObserver } from '../../../../engine/kernel/ports.ts';
 import type { Input, Micros, ProtocolTypes } from '../../../../engine/model.ts';
@@ -22,14 +28,20 @@ import { Versions } from './versions.ts';
 import { Summaries } from './views.ts';
 import type { ReplicaSummary } from './views.ts';
 
-/** One for a whole search. Clones of a simulation share it, and it reports to the execution that is advancing. */
+/**
+ * Forwards a simulation's events to the execution that is currently advancing. A search has a
+ * single observer, which all clones of its simulations share.
+ */
 export class SearchObserver implements RunObserver {
   readonly isShared = true;
   readonly summaries = new Summaries();
   readonly shapeOf = memoized(shapeOfMessage);
   /** The kinds of message that the protocol has sent. */
   readonly kinds: string[] = [];
-  /** True once a message has served no request, as a heartbeat does. */
+  /**
+   * True once the protocol has sent a message that belongs to no client's request, such as a
+   * heartbeat.
+   */
   sendsUnasked = false;
   advancing: Execution | null = null;
   readonly checksSafety: boolean;
@@ -68,9 +80,14 @@ export class Execution {
   readonly safety: RaftSafety;
   /** The replica whose state changed last. */
   actor: number;
-  /** The last replica to answer a message by writing to all others, as a new leader does, and its term then. */
+  /**
+   * The presumed leader and its term. This is the last replica that reacted to a message by sending
+   * to all other replicas, as a newly elected leader does.
+   */
   coordinator: { readonly replica: number; readonly term: number } | null;
-  /** How many messages have been answered by writing to all others. */
+  /**
+   * The number of times that a replica has reacted to a message by sending to all other replicas.
+   */
   broadcasts = 0;
   /** How many steps have changed a replica's state. */
   changes: number;
@@ -81,7 +98,10 @@ export class Execution {
   private readonly states: string[];
   private readonly restartedInTerm: number[];
   private steps: Writable<ObservedStep>[] = [];
-  /** Of the last step, if a message caused it. */
+  /**
+   * The last step's replica and the replicas that it has sent to. It is null unless a message
+   * triggered that step.
+   */
   private recipients: Set<number> | null = null;
 
   constructor(observer: SearchObserver, from: Run | Execution) {
@@ -107,12 +127,18 @@ export class Execution {
     this.restartedInTerm = original?.restartedInTerm.slice() ?? [];
   }
 
-  /** What makes a run hard to read. */
+  /**
+   * Returns the number of state changes and interventions so far, which measures how hard the run
+   * is for a person to read.
+   */
   get length(): number {
     return this.changes + this.faults.steps.length;
   }
 
-  /** From 0 to 3, at which replicas hold versions that no client may see both of. */
+  /**
+   * Returns how close the run seems to a safety failure, from 0 to 3. At 3 the version history has
+   * forked, and the run fails as soon as clients see both branches.
+   */
   get suspicion(): number {
     return this.versions.isForked ? 3 : suspicionOf(this.summaries, this.retraction, this.versions);
   }
@@ -121,13 +147,19 @@ export class Execution {
     return new Execution(this.observer, this);
   }
 
-  /** A copy of the simulation, of which the search learns nothing. Use it before any execution advances again. */
+  /**
+   * Returns a copy of the simulation whose events the search does not observe. Finish using the
+   * copy before any execution advances again, because they share the observer.
+   */
   unobservedCopy(): Simulation {
     this.observer.advancing = null;
     return this.simulation.clone();
   }
 
-  /** Runs the next instant at which something happens, up to `limit`. Returns the replicas' steps. */
+  /**
+   * Advances to the next instant at which something happens, but not beyond `limit`. Returns the
+   * steps that replicas took.
+   */
   advance(limit: Micros): readonly ObservedStep[] {
     this.observer.advancing = this;
     this.steps = [];

@@ -1,6 +1,17 @@
 /**
- * A coverage-guided search for a failing run. Each run continues an earlier one from the step at which it showed a rare
- * behaviour, with a few random faults and requests. As in PCT, few faults at well-chosen steps find most bugs.
+ * A coverage-guided search for a run in which a user's protocol is unsafe. It works like a fuzzer:
+ * - It takes a saved execution from a corpus, at the step at which that execution showed a rare
+ *   behaviour.
+ * - It continues with a few random faults and requests (`moves.ts`), or with a scripted sequence of
+ *   them (`sequences.ts`).
+ * - It saves the execution at every step that shows a new behaviour (`coverage.ts`).
+ *
+ * As in PCT (probabilistic concurrency testing), a few faults at well-chosen steps find most bugs.
+ * Each execution also has a suspicion from 0 to 3, which estimates how close it is to a failure
+ * (`warnings.ts`). Suspicious executions are continued more often.
+ *
+ * The search must stay deterministic, because it grades homework. It uses a seeded generator, and
+ * measures its budget in events instead of time.
  */
 import { SECOND } from '../../../../engine/model.ts';
 import type { Micros } from '../../../../engine/model.ts';
@@ -28,33 +39,52 @@ import {
 import type { Sequence, TimedTurn } from './sequences.ts';
 
 export interface SearchPlan {
-  /** A run with no interventions. */
+  /** Creates a run with the given number of replicas and no interventions. */
   readonly runOf: (replicas: 3 | 5, seed: number) => Run;
   readonly model: FaultModel;
   readonly goals: readonly Goal[];
-  /** Checked if the code declares its state. A run that breaks any other is not continued. */
+  /**
+   * The Raft properties to check if the code exports `raftState`. A run that violates any other
+   * property is abandoned, and is not a failure.
+   */
   readonly properties: readonly RaftProperty[];
   readonly cache: EventCache;
   readonly seed: number;
   readonly onRunEnd?: (safety: RaftSafety) => void;
 }
 
+/** A run in which the search saw a failure. */
 export interface Finding {
-  /** The run without interventions, those that it needs, and when the failure had shown. */
+  /** The run without its interventions. */
   readonly run: Run;
+  /** The interventions that led to the failure, grouped as the shrinker removes them. */
   readonly steps: readonly Step[];
+  /** The time by which the failure had appeared. */
   readonly until: number;
 }
 
-/** About how much longer the interpreter takes for an event than the cache does; likewise for starting a run. */
+/**
+ * The extra cost of an event that misses the cache and must be interpreted, as a rough multiple of
+ * the cost of a cached event.
+ */
 export const NEW_EVENT = 6;
+/** The cost of starting a run, as a rough multiple of the cost of a cached event. */
 export const NEW_RUN = 20;
-/** After a move, the search waits for this many changes of state. It gives up after so many idle events for each replica. */
+/** How many state changes to wait for after a move. Each wait is drawn at random from this list. */
 const WAITS = [0, 1, 1, 2, 2, 3, 4, 6, 10];
+/**
+ * The number of events per replica without any state change after which the search stops waiting.
+ */
 const IDLE_EVENTS = 8;
-/** By suspicion: the percentage of runs that only ask. */
-const PROBES = [4, 15, 50, 80];
-/** The page plays ten minutes, and a link holds a few hundred interventions. */
+/**
+ * For each level of suspicion, the percentage of runs that let the replicas recover and then query
+ * them, instead of injecting more faults.
+ */
+const PROBE_PERCENTS = [4, 15, 50, 80];
+/**
+ * The limits on a run's simulated time and on its interventions. They keep a failing run usable:
+ * the page plays at most ten minutes, and a shared link holds a few hundred interventions.
+ */
 export const RUN_TIME_MAX = 120 * SECOND;
 const STEPS_MAX = 250;
 const MOVES_MAX = 6;
@@ -66,12 +96,16 @@ export class Explorer {
   private readonly plan: SearchPlan;
   private readonly dice: SeededRandom;
   private readonly observer: SearchObserver;
-  /** By number of replicas. Runs that look as if safety were already lost are kept apart, and tried more often. */
+  /**
+   * The corpora for runs of three and of five replicas, and the work spent on each size. Each level
+   * of suspicion has its own corpus, so that runs which already look unsafe can be continued more
+   * often.
+   */
   private readonly corpora = {
-    3: { bySuspicion: PROBES.map(() => new Corpus()), spent: 0 },
-    5: { bySuspicion: PROBES.map(() => new Corpus()), spent: 0 },
+    3: { bySuspicion: PROBE_PERCENTS.map(() => new Corpus()), spent: 0 },
+    5: { bySuspicion: PROBE_PERCENTS.map(() => new Corpus()), spent: 0 },
   };
-  /** The cache's counts before the search. */
+  /** The event cache's counters at the start of the search. */
   private readonly before: { readonly events: number; readonly misses: number };
 
   constructor(plan: SearchPlan) {
@@ -85,7 +119,10 @@ export class Explorer {
     return this.plan.cache.events - this.before.events;
   }
 
-  /** A count of events, in which one that is new to the cache counts several times. It is the same on any machine. */
+  /**
+   * Returns the work done so far, as a count of events in which cache misses and new runs have
+   * extra weight. Unlike elapsed time, it is the same on every machine.
+   */
   get spent(): number {
     const misses = this.plan.cache.misses - this.before.misses;
     return this.events + NEW_EVENT * misses + NEW_RUN * this.runs;
@@ -96,14 +133,15 @@ export class Explorer {
     return all.reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** Plays one more run. */
+  /** Plays one more run, and returns it if it fails. */
   next(): Finding | undefined {
     const { dice, corpora, spent } = this;
-    // Three replicas show most bugs, in far fewer events.
+    // Give five replicas only a quarter of the budget, because three replicas expose most bugs in
+    // far fewer events.
     const replicas = corpora[5].spent * 3 < corpora[3].spent ? 5 : 3;
     const corpus = corpora[replicas].bySuspicion.findLast(
-      (one, suspicion) =>
-        one.size > 0 && dice.chance(suspicion > 0 ? 15 + 6000 / (100 + one.runs) : 92),
+      (candidate, suspicion) =>
+        candidate.size > 0 && dice.chance(suspicion > 0 ? 15 + 6000 / (100 + candidate.runs) : 92),
     );
     this.runs++;
     const finding = loadedSandbox().using({ cache: this.plan.cache }, () =>
@@ -153,14 +191,16 @@ export class Explorer {
     return fails ? finding() : undefined;
   }
 
+  /** Chooses a scripted sequence for this run, or returns undefined to use random moves. */
   private drawSequence({ suspicion, simulation }: Execution): Sequence | undefined {
     const { dice } = this;
     const hasClients = this.plan.model.change !== null;
-    if (dice.chance(PROBES[suspicion]!) && hasClients) return letClientsLook;
+    if (dice.chance(PROBE_PERCENTS[suspicion]!) && hasClients) return letClientsLook;
     if (!this.observer.sendsUnasked) return dice.chance(30) ? interruptRequests : undefined;
     if (dice.chance(30)) return changeLeaders;
     if (!hasClients || suspicion > 0) return undefined;
-    // Of three replicas, a minority is the leader alone, which learns nothing that could go stale.
+    // Use `bringLeaderBack` only with five replicas. With three, the leader's minority is the
+    // leader alone, so it collects no acknowledgements that could later be stale.
     if (simulation.replicas.length > 3) return dice.chance(20) ? bringLeaderBack : undefined;
     return dice.chance(4) ? askStaleLeader : undefined;
   }
@@ -170,7 +210,7 @@ export class Explorer {
     return isLong || safety.violations.length > 0;
   }
 
-  /** A few moves, each some changes of state after the last. */
+  /** Plays a few random moves (faults or requests), and waits for some state changes after each. */
   private disturb(turn: Turn): void {
     const { execution, dice } = turn;
     const { simulation, faults } = execution;
@@ -178,7 +218,8 @@ export class Explorer {
     if (dice.chance(60)) faults.filters = [];
     for (let left = dice.between(2, MOVES_MAX); left > 0 && !this.isOver(execution); left--) {
       if (simulation.now > 0) dice.oneOf(moves)(turn);
-      // Many protocols do nothing until they are asked.
+      // Send a request if the network is idle, because many protocols do nothing until a client
+      // asks.
       if (!this.observer.sendsUnasked && faults.inFlight().length === 0 && dice.chance(60))
         request(turn);
       const scale = simulation.replicas.length > 3 ? dice.between(1, 2) : 1;
@@ -187,7 +228,10 @@ export class Explorer {
     }
   }
 
-  /** Runs until `limit`, until `isEnough`, or until the replicas are idle. Stores the behaviours on the way. */
+  /**
+   * Advances the execution until `limit`, until `isEnough` returns true, or until the replicas are
+   * idle. Offers each step's behaviours to the corpus.
+   */
   private advance(execution: Execution, limit: Micros, isEnough: () => boolean): void {
     const { simulation, faults, safety } = execution;
     const { bySuspicion } = this.corpora[simulation.replicas.length as 3 | 5];

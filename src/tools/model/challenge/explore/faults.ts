@@ -1,4 +1,8 @@
-/** The faults in force in one execution. Each change of them is an ordinary intervention, a microsecond from now. */
+/**
+ * Injects and tracks the faults of one execution of the search for bugs. Every change is recorded
+ * as an ordinary intervention, one microsecond after the current time, so the run can be replayed
+ * and shrunk without the search.
+ */
 import type { Flight } from '../../../../engine/kernel/ports.ts';
 import type { Micros } from '../../../../engine/model.ts';
 import type { CustomMessage } from '../../../../engine/protocol/custom/types.ts';
@@ -14,13 +18,22 @@ import type { Step } from '../schedules.ts';
 import { order } from './coverage.ts';
 import type { SearchObserver } from './execution.ts';
 
+/**
+ * A fault on the messages from one replica to another: `block` drops them, and `hold` delays them
+ * until they are released.
+ */
 export type PairFault = 'block' | 'hold';
 export type PairTest = (from: number, to: number) => boolean;
 
-/** `repeat` delivers the message, and holds a duplicate. A number delays it by so long. */
+/**
+ * What to do with one message. `double` duplicates it. `repeat` delivers it and holds a duplicate
+ * for later. A number delays it by that many microseconds.
+ */
 export type Treatment = 'drop' | 'hold' | 'double' | 'repeat' | Micros;
 
-/** Chooses what happens to a message between two replicas. Undefined leaves it alone. */
+/**
+ * Chooses what to do with a message between two replicas, or returns undefined to leave it alone.
+ */
 export type MessageFilter = (flight: Flight, kind: string) => Treatment | undefined;
 
 interface HeldMessage {
@@ -30,19 +43,25 @@ interface HeldMessage {
   readonly epoch: number | undefined;
 }
 
+/** For each fault, the kind of intervention that ends it. */
 const ENDS = { block: 'unblock', hold: 'release', crash: 'restart', pause: 'resume' } as const;
+/** The most single messages that are held at once. A further message is dropped instead. */
 const HELD_MAX = 6;
 
-/** A message is named by its place among its like in `all`. */
+/**
+ * Returns the description by which an intervention refers to `flight`. If `all` has older messages
+ * with the same sender, receiver, class and request, the description includes their number as
+ * `nth`.
+ */
 export function nameAmong(scenario: Scenario, flight: Flight, all: readonly Flight[]) {
   const { id, from, to, messageClass, serves } = flight;
   const nth = all.filter(
-    (one) =>
-      one.id < id &&
-      one.from === from &&
-      one.to === to &&
-      one.messageClass === messageClass &&
-      one.serves === serves,
+    (other) =>
+      other.id < id &&
+      other.from === from &&
+      other.to === to &&
+      other.messageClass === messageClass &&
+      other.serves === serves,
   ).length;
   const name = kindOfMessage(scenario, { ...flight, relayed: false });
   return nth > 0 ? { ...name, nth } : name;
@@ -53,7 +72,7 @@ export class Faults {
   steps: readonly Step[];
   filters: readonly MessageFilter[];
   held: readonly HeldMessage[];
-  /** By replica: when its crash or pause ends. */
+  /** For each replica, the time at which its crash or pause ends. */
   readonly backAt: Micros[];
   private readonly simulation: Simulation;
   private readonly observer: SearchObserver;
@@ -82,7 +101,10 @@ export class Faults {
     return this.simulation.now + 1;
   }
 
-  /** From now on the fault affects exactly these pairs. */
+  /**
+   * Applies the fault to exactly the pairs of replicas that `affects` accepts, and lifts it from
+   * all other pairs.
+   */
   setPairs(fault: PairFault, affects: PairTest): void {
     const { hosts } = this.simulation.scenario;
     const before = this.pairs[fault];
@@ -109,7 +131,7 @@ export class Faults {
     this.add({ kind: 'invoke', at: this.soon, client, request });
   }
 
-  /** The messages between replicas that are on their way, oldest first, with their kinds. */
+  /** Returns the messages in flight between replicas, oldest first, with their kinds. */
   inFlight(): { flight: Flight; kind: string }[] {
     return this.simulation
       .flights(0)
@@ -122,7 +144,10 @@ export class Faults {
     return this.observer.shapeOf((payload as CustomMessage).json);
   }
 
-  /** A filter applies to the messages in flight and, if it `lasts`, to later ones. */
+  /**
+   * Applies a filter to the messages in flight and, if `lasts` is true, to later messages too. Only
+   * the two newest lasting filters stay active.
+   */
   addFilter(filter: MessageFilter, lasts: boolean): void {
     for (const { flight, kind } of this.inFlight()) this.applyFilter(filter, flight, kind);
     if (lasts) this.filters = [filter, ...this.filters.slice(0, 1)];
@@ -134,7 +159,7 @@ export class Faults {
   }
 
   private applyFilter(filter: MessageFilter, flight: Flight, kind: string): boolean {
-    // A message into a block is lost anyway.
+    // Skip a message on a blocked link, because it is lost anyway.
     const treatment = this.pairs.block(flight.from, flight.to) ? undefined : filter(flight, kind);
     if (treatment !== undefined) this.planned.set(flight.id, treatment);
     return treatment !== undefined;
@@ -144,7 +169,10 @@ export class Faults {
     for (const { id } of this.held.filter(isWanted)) this.planned.set(id, 'release');
   }
 
-  /** The kinds of message held for a replica, each with its age against the replica's term. */
+  /**
+   * Describes the kinds of message that are held for a replica, each with how its term compares
+   * with the replica's `term`.
+   */
   heldFor(replica: number, term: number): string {
     if (this.held.length === 0) return this.pairs.hold((replica + 1) % 3, replica) ? 'held' : '';
     const own = this.held.filter(({ to }) => to === replica);
@@ -153,15 +181,20 @@ export class Faults {
       .join();
   }
 
-  /** Intervenes on the messages that filters have chosen. Call before the simulation advances. */
+  /**
+   * Adds the interventions for the messages that filters have selected. Call this before the
+   * simulation advances.
+   */
   carryOut(): void {
     if (this.planned.size === 0) return;
     const flights = this.simulation.flights(0).filter(({ status }) => status !== 'died');
-    // A message is named by its place among its like, so the later ones go first.
+    // Handle the newest message first. An intervention identifies a message by its position among
+    // similar messages, so dropping an older message first would shift the positions of the newer
+    // ones.
     for (const [id, planned] of [...this.planned].sort(([a], [b]) => b - a)) {
-      const flight = flights.find((one) => one.id === id);
-      const isHeld = this.held.some((one) => one.id === id);
-      if (planned === 'release') this.held = this.held.filter((one) => one.id !== id);
+      const flight = flights.find((candidate) => candidate.id === id);
+      const isHeld = this.held.some((message) => message.id === id);
+      if (planned === 'release') this.held = this.held.filter((message) => message.id !== id);
       if (flight && (!isHeld || planned === 'release')) this.treat(flight, planned, flights);
     }
     this.planned.clear();

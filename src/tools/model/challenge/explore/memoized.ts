@@ -1,6 +1,7 @@
-/** The results are forgotten when their keys reach this many characters. */
+/** The cache is cleared when the total length of its keys exceeds this many characters. */
 const SIZE_MAX = 8_000_000;
 
+/** Wraps a function of a string with a bounded cache of its results. */
 export function memoized<Result>(compute: (text: string) => Result): (text: string) => Result {
   const results = new Map<string, Result>();
   let size = 0;

@@ -1,16 +1,22 @@
-/** Tells a protocol's messages apart without knowing their names. */
+/**
+ * Classifies the messages of a user's protocol by their shape, since the search for bugs does not
+ * know the protocol's message types.
+ */
 
 const LABEL_MAX = 24;
 
+/**
+ * Returns true for a short string that looks like the name of a type or role, and not like an id.
+ */
 export const isLabel = (value: unknown): value is string =>
   typeof value === 'string' && value.length <= LABEL_MAX && !/\d{3}/.test(value);
 
 export interface MessageShape {
-  /** The first short text in the message, or else its fields. */
+  /** The first short string in the message or, if there is none, the names of its fields. */
   readonly kind: string;
-  /** The kind, with each flag's value and whether each list is empty. */
+  /** The kind, followed by the value of each boolean field and by whether each array is empty. */
   readonly variant: string;
-  /** The first number, which usually is a term or a ballot. */
+  /** The first number in the message, which is usually a term or a ballot. */
   readonly epoch: number | undefined;
 }
 

@@ -1,4 +1,8 @@
-/** What the search can do to an execution. Most moves aim at the replica whose state has just changed. */
+/**
+ * The moves of the search for bugs. A move is one random action on an execution, such as a
+ * partition, a restart or a client's request. Most moves target the replica whose state changed
+ * last, because a fault there is the most likely to interrupt something.
+ */
 import { SECOND } from '../../../../engine/model.ts';
 import type { Micros } from '../../../../engine/model.ts';
 import type { CustomState } from '../../../../engine/protocol/custom/types.ts';
@@ -10,7 +14,10 @@ import type { Execution } from './execution.ts';
 import type { PairTest, Treatment } from './faults.ts';
 import { majorityOf } from '../../../../engine/quorum.ts';
 
-/** The faults that a challenge states. Every one has lost, delayed and reordered messages. */
+/**
+ * The faults that the search may inject in a challenge. Lost, delayed and reordered messages are
+ * always allowed.
+ */
 export interface FaultModel {
   readonly duplicates: boolean;
   /** How many replicas may be down or paused at once. */
@@ -18,10 +25,17 @@ export interface FaultModel {
   readonly crashes: boolean;
   /** Set if a run may have only one crash. */
   readonly oneCrash?: true;
-  /** What clients do besides reading. Null if there are no requests. */
+  /**
+   * The kind of write that clients send besides their reads, or null if they send no requests at
+   * all.
+   */
   readonly change: 'pay' | 'set' | null;
 }
 
+/**
+ * What a move needs: the execution to act on, a random generator, the allowed faults, and the kinds
+ * of message seen so far.
+ */
 export interface Turn {
   readonly execution: Execution;
   readonly dice: SeededRandom;
@@ -32,15 +46,19 @@ export interface Turn {
 export type Move = (turn: Turn) => void;
 
 export const NONE: PairTest = () => false;
-/** The search waits for a timer at most this long. */
+/** The longest time that the search waits for a timer. */
 export const TIMER_MAX = 3 * SECOND;
 
 export const idsOf = ({ execution }: Turn): number[] =>
   execution.simulation.replicas.map(({ id }) => id);
+/**
+ * Chooses the replica that a move acts on: usually the replica whose state changed last, otherwise
+ * a random replica.
+ */
 export const target = (turn: Turn): number =>
   turn.dice.chance(60) ? turn.execution.actor : turn.dice.oneOf(idsOf(turn));
 
-/** The replica and others at random, `size` in all. */
+/** Returns a set of `size` replicas: the given replica, and others chosen at random. */
 function groupAround(turn: Turn, replica: number, size: number): Set<number> {
   const group = new Set([replica]);
   while (group.size < size) group.add(turn.dice.oneOf(idsOf(turn)));
@@ -52,30 +70,32 @@ export function minorityAround(turn: Turn, replica: number, size?: 'largest'): S
   return groupAround(turn, replica, size ? largest : turn.dice.between(1, largest));
 }
 
+/** Returns a predicate for the pairs of replicas that have exactly one end in `side`. */
 export const splitOff =
   (side: ReadonlySet<number>): PairTest =>
   (from, to) =>
     side.has(from) !== side.has(to);
 
+/** Returns the presumed leader or, if there has been none, the replica whose state changed last. */
 export const coordinatorOf = ({ execution }: Turn): number =>
   execution.coordinator?.replica ?? execution.actor;
 
 function drawPairs(turn: Turn): PairTest {
   const { dice } = turn;
-  const one = target(turn);
+  const chosen = target(turn);
   const count = idsOf(turn).length;
-  const minority = minorityAround(turn, one);
-  const majority = groupAround(turn, one, majorityOf(count));
-  const other = dice.oneOf(idsOf(turn).toSpliced(one, 1));
+  const minority = minorityAround(turn, chosen);
+  const majority = groupAround(turn, chosen, majorityOf(count));
+  const other = dice.oneOf(idsOf(turn).toSpliced(chosen, 1));
   return dice.oneOf<PairTest>([
     splitOff(minority),
     splitOff(minority),
     splitOff(minority),
     splitOff(majority),
     splitOff(majority),
-    (from, to) => from === one && to !== one,
+    (from, to) => from === chosen && to !== chosen,
     (from, to) => minority.has(to) && !minority.has(from),
-    (from, to) => (from === one && to === other) || (from === other && to === one),
+    (from, to) => (from === chosen && to === other) || (from === other && to === chosen),
   ]);
 }
 
@@ -99,7 +119,7 @@ const release: Move = (turn) => {
   faults.release((message) => isAll || message.to === to);
 };
 
-/** From one round trip to a few elections. */
+/** Draws a delay between about one round trip and a few election timeouts. */
 const drawDelay = (dice: SeededRandom): Micros =>
   ms(dice.oneOf([60, 120, 120, 250, 500, 1000, 2000]));
 
@@ -127,7 +147,7 @@ const disturbOneKind: Move = (turn) => {
   );
 };
 
-/** Delays or repeats messages of all kinds at random, so that they overtake each other. */
+/** Delays or duplicates random messages of every kind, so that messages arrive out of order. */
 const reorder: Move = ({ execution, dice, model }) => {
   const isDoubling = model.duplicates && dice.chance(35);
   const share = dice.oneOf([25, 50]);
@@ -157,16 +177,23 @@ function timersOf(simulation: Simulation, replica: number) {
   );
 }
 
-/** Pauses replicas until all their timers are due, so that those fire together. */
+/**
+ * Pauses one or two replicas until all their timers are due, so that the timers fire at the same
+ * time.
+ */
 const collideTimers: Move = (turn) => {
   const { simulation, faults } = turn.execution;
   const group = [...groupAround(turn, target(turn), turn.dice.between(1, 2))];
-  const deadlines = group.flatMap((id) => timersOf(simulation, id).map((one) => one.deadline));
+  const deadlines = group.flatMap((id) => timersOf(simulation, id).map((timer) => timer.deadline));
   const until = Math.min(Math.max(0, ...deadlines) + 1, simulation.now + TIMER_MAX);
   for (const replica of until > simulation.now ? group : [])
     if (canStop(turn, replica)) faults.stop('pause', replica, until);
 };
 
+/**
+ * Sends a request to `replica` if one of its clients is idle. `reads` is the percentage chance that
+ * the request is a read.
+ */
 export function ask(
   { execution, dice, model: { change } }: Turn,
   replica: number,
@@ -175,7 +202,7 @@ export function ask(
   const { simulation, faults } = execution;
   const { clients, hosts } = simulation.scenario;
   const isBusy = (client: number): boolean =>
-    simulation.history.some((one) => one.client === client && one.outcome === null) ||
+    simulation.history.some((operation) => operation.client === client && operation.outcome === null) ||
     faults.steps.some(
       ([first]) =>
         first!.at > simulation.now &&
@@ -184,8 +211,9 @@ export function ask(
     );
   const client = clients.findIndex(({ host }, at) => host === hosts[replica]!.id && !isBusy(at));
   if (client < 0 || change === null) return;
-  // The amount depends only on the request's id, so that different runs share their events.
-  const ordinal = simulation.history.filter((one) => one.client === client).length;
+  // Derive the amount only from the client and its number of earlier requests. Different runs then
+  // produce identical events, which the event cache can reuse.
+  const ordinal = simulation.history.filter((operation) => operation.client === client).length;
   const amount = 1 + client + ordinal * clients.length;
   faults.invoke(
     clients[client]!.id,
@@ -199,13 +227,16 @@ export const request: Move = (turn) => ask(turn, target(turn));
 
 const askEveryone: Move = (turn) => idsOf(turn).forEach((replica) => ask(turn, replica));
 
-/** Cuts off a minority with the coordinator in it, so that another replica takes over. */
+/** Cuts off a minority that contains the presumed leader, so that another replica takes over. */
 export const depose: Move = (turn) =>
   turn.execution.faults.setPairs('block', splitOff(minorityAround(turn, coordinatorOf(turn))));
 
 export const askCoordinator: Move = (turn) => ask(turn, coordinatorOf(turn), 10);
 
-/** Ends the faults on single messages, and keeps, repairs or changes the partition. */
+/**
+ * Stops dropping and delaying single messages, and at random keeps, repairs or replaces the
+ * partition.
+ */
 export const calm: Move = (turn) => {
   const { faults } = turn.execution;
   const network = turn.dice.oneOf([null, NONE, NONE, drawPairs(turn), drawPairs(turn)]);
@@ -214,11 +245,17 @@ export const calm: Move = (turn) => {
   if (network === NONE) faults.setPairs('hold', NONE);
 };
 
-/** A payment shows the version that it was applied to, so it tells more than a read. */
+/**
+ * Sends a request to every replica, to expose any inconsistent state. Where payments are allowed
+ * they are preferred, because a payment's reply also includes the version that it was applied to.
+ */
 export const probe: Move = (turn) =>
   idsOf(turn).forEach((replica) => ask(turn, replica, turn.model.change === 'pay' ? 20 : 70));
 
-/** The longest of the replicas' pending timers, such as an election timeout. */
+/**
+ * Returns the duration of the replicas' longest pending timer, which is usually an election
+ * timeout, capped at `most`.
+ */
 export function longestTimer(
   { simulation }: Pick<Execution, 'simulation'>,
   most = TIMER_MAX,
@@ -229,7 +266,7 @@ export function longestTimer(
   return Math.min(Math.max(0, ...lengths), most);
 }
 
-/** Each move, as often as its weight. */
+/** The random moves, each with its relative weight. */
 const MOVES: readonly (readonly [Move, number])[] = [
   [partition, 6],
   [request, 6],
@@ -243,7 +280,11 @@ const MOVES: readonly (readonly [Move, number])[] = [
   [askEveryone, 1],
 ];
 
-/** A run uses only some of the moves, as in swarm testing, since one kind of fault often hides what another shows. */
+/**
+ * Draws the subset of moves that one run may use, each repeated according to its weight. As in
+ * swarm testing, some moves are left out, because one kind of fault often masks a bug that another
+ * would expose.
+ */
 export function drawMoves(dice: SeededRandom): Move[] {
   const moves = MOVES.flatMap(([move, weight]) =>
     dice.chance(65) ? Array.from({ length: weight }, () => move) : [],

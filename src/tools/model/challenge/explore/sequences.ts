@@ -1,4 +1,8 @@
-/** Moves in an order that chance rarely draws, each waiting for the effect of the last. None names a message. */
+/**
+ * Scripted sequences of faults and requests for the search for bugs. They reach situations that
+ * random moves rarely produce, because each step waits for the effect of the previous step. They do
+ * not depend on the protocol's message types, so they work for any user's code.
+ */
 import type { Micros } from '../../../../engine/model.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import {
@@ -18,7 +22,10 @@ import {
 import type { Turn } from './moves.ts';
 
 export interface TimedTurn extends Turn {
-  /** Runs for `time`, until `isEnough`, or until the replicas are idle. */
+  /**
+   * Advances the simulation by `time`. It stops early if `isEnough` returns true or the replicas
+   * are idle.
+   */
   readonly runFor: (time: Micros, isEnough?: () => boolean) => void;
   readonly isOver: () => boolean;
 }
@@ -30,14 +37,17 @@ function endMessageFaults({ execution: { faults } }: Turn): void {
   faults.setPairs('hold', NONE);
 }
 
-/** Returns false if nobody took over. */
+/** Waits for a new leader, and returns false if none appears within about two election timeouts. */
 function awaitTakeover({ execution, runFor }: TimedTurn): boolean {
   const { coordinator } = execution;
   runFor(2 * longestTimer(execution) + ms(250), () => execution.coordinator !== coordinator);
   return execution.coordinator !== coordinator;
 }
 
-/** Waits until the answer has reached its client, since a request sent earlier may be ordered before the write. */
+/**
+ * Waits until a client has received a successful reply. A request that is sent before that reply
+ * may legally be ordered before the write, so it could not expose a stale read.
+ */
 function awaitConfirmation({ execution: { simulation }, runFor }: TimedTurn): void {
   const confirmed = (): number =>
     simulation.history.filter(({ outcome }) => outcome === 'ok').length;
@@ -45,14 +55,14 @@ function awaitConfirmation({ execution: { simulation }, runFor }: TimedTurn): vo
   runFor(ms(800), () => confirmed() > known);
 }
 
-/** Repairs the network, and waits for a coordinator if there has been none. */
+/** Repairs the network and, if there has been no leader yet, waits for an election. */
 function startAfresh(turn: TimedTurn): void {
   endMessageFaults(turn);
   turn.execution.faults.setPairs('block', NONE);
   if (turn.execution.coordinator === null) awaitTakeover(turn);
 }
 
-/** Lets a few replicas lead in turn, each for a moment, so that their logs come to differ. */
+/** Forces up to three quick changes of leader, so that the replicas' logs diverge. */
 export const changeLeaders: Sequence = (turn) => {
   const { dice, runFor } = turn;
   endMessageFaults(turn);
@@ -67,7 +77,10 @@ export const changeLeaders: Sequence = (turn) => {
   if (dice.chance(50)) runFor(ms(800));
 };
 
-/** A leader writes to a minority, loses those entries to its successor, and leads again with what it still remembers. */
+/**
+ * Makes a leader replicate entries to a minority only, lose them to its successor, and then win a
+ * new election. This exposes state that the leader wrongly keeps from its earlier term.
+ */
 export const bringLeaderBack: Sequence = (turn) => {
   const { execution, dice, runFor } = turn;
   const { faults } = execution;
@@ -87,7 +100,8 @@ export const bringLeaderBack: Sequence = (turn) => {
   if (dice.chance(80)) ask(turn, successor, 10);
   faults.setPairs('block', (from, to) => from !== successor && to !== successor);
   runFor(ms(400));
-  // Only the former leader reaches a majority, so of five replicas no other can win.
+  // Let only the former leader reach a majority, so that no other of the five replicas can win the
+  // election.
   faults.setPairs(
     'block',
     (from, to) => (from !== former && to !== former) || from === successor || to === successor,
@@ -100,7 +114,10 @@ export const bringLeaderBack: Sequence = (turn) => {
   runFor(ms(400));
 };
 
-/** One replica loses sight of the leader and takes over. The old leader is asked as soon as the new one has written. */
+/**
+ * Disconnects one follower from the leader so that the follower takes over. As soon as the new
+ * leader has confirmed a write, a request goes to the old leader, which may answer with stale data.
+ */
 export const askStaleLeader: Sequence = (turn) => {
   const { execution, dice, runFor } = turn;
   startAfresh(turn);
@@ -116,7 +133,10 @@ export const askStaleLeader: Sequence = (turn) => {
   runFor(ms(300));
 };
 
-/** Cuts a replica off between two rounds of a request, so that its last round reaches only a minority. */
+/**
+ * Cuts a replica off between two rounds of a request's messages, so that the last round reaches
+ * only a minority.
+ */
 export const interruptRequests: Sequence = (turn) => {
   const { execution, dice, runFor } = turn;
   endMessageFaults(turn);
@@ -131,7 +151,10 @@ export const interruptRequests: Sequence = (turn) => {
   }
 };
 
-/** Gives the replicas time to recover and to answer, so that clients get to see what has gone wrong. */
+/**
+ * Gives the replicas time to recover and then sends requests to all of them, so that inconsistent
+ * state becomes visible to clients.
+ */
 export const letClientsLook: Sequence = (turn) => {
   const { execution, dice, runFor } = turn;
   for (let left = dice.between(1, 2); left > 0 && !turn.isOver(); left--) {

@@ -1,12 +1,18 @@
-/** The versions of the wallet that an execution has made, and those that clients have been told. */
+/**
+ * Tracks the versions of the wallet (the single key under test) that replicas have created in one
+ * execution of the search, and which of them were returned to clients.
+ */
 import type { HeldVersion, OperationId, Reply, VersionId } from '../../../../engine/model.ts';
 
 export class Versions {
-  /** True once the replicas have made two versions from one, or one from two. */
+  /**
+   * True once two versions were derived from the same parent, or the same write was applied to two
+   * different parents.
+   */
   isForked = false;
-  /** The greatest stamp in an answer. */
+  /** The highest version stamp that a reply to a client has contained. */
   latestAnswered: HeldVersion['stamp'] = [0, 0];
-  /** The changes that clients know of. */
+  /** The versions that a reply has confirmed or returned to a client. */
   readonly confirmed: Set<VersionId>;
   private readonly byId: Map<VersionId, HeldVersion>;
   private readonly successors: Map<VersionId, VersionId>;
@@ -21,7 +27,10 @@ export class Versions {
     this.successors = new Map(original?.successors);
   }
 
-  /** Blind writes may share a base, so they fork nothing. */
+  /**
+   * Records a new version, and checks whether it forks the history. Blind writes (overwrites that
+   * ignore the old value) may share a parent, so they never count as a fork.
+   */
   onCreated(version: HeldVersion, isBlind: boolean): void {
     const { id } = version.value;
     const base = version.seen!.id;

@@ -1,6 +1,11 @@
 /**
- * What the search knows of a replica. Without a declaration it guesses, from how the state's fields behave: a number
- * that never falls is a term or, if it never passes the log's length, a commit index. A guess only steers the search.
+ * Summarizes the state of a user's replica in Raft's terms (role, term, vote, log and commit index)
+ * for the search for bugs.
+ *
+ * If the code exports `raftState`, the summary uses that declaration. Otherwise the fields are
+ * guessed from their behaviour over the whole search. A small number that never decreases is taken
+ * for a commit index if it never exceeds the log's length, and for a term if it does. The guesses
+ * only steer the search, and never decide a verdict.
  */
 import { entryOf } from '../../../../engine/protocol/custom/declaration.ts';
 import type { DeclaredEntry } from '../../../../engine/protocol/custom/declaration.ts';
@@ -10,11 +15,14 @@ import { memoized } from './memoized.ts';
 import { isLabel } from './message-kind.ts';
 
 export interface ReplicaSummary extends RaftView {
-  /** The rest of the state in outline: its flags, and the sizes of its lists. */
+  /** A digest of the rest of the state: its booleans, and the lengths of its arrays. */
   readonly detail: string;
   readonly isDeclared: boolean;
   readonly votedFor: number | null;
-  /** The time and id of the stored version, or of a later one that the state holds instead. */
+  /**
+   * The time and id of the newest version that the replica holds, whether in its store or in its
+   * other state.
+   */
   readonly stamp: readonly [number, number];
   readonly numbers: ReadonlyMap<string, number>;
 }
@@ -27,7 +35,9 @@ interface Fields {
   readonly stamps: readonly ReplicaSummary['stamp'][];
 }
 
-/** Greater numbers are times or ids. */
+/**
+ * The largest number that can be a term or an index. Larger numbers are assumed to be times or ids.
+ */
 const COUNTER_MAX = 400;
 const SIZE_MAX = 3;
 
@@ -43,7 +53,8 @@ function fieldsOf(json: string): Fields {
       else if (value.length > log.length) log = value;
     } else if (typeof value === 'object' && value && depth < 3)
       for (const [key, part] of Object.entries(value))
-        // A key with digits is a request or a client, of which there is no end.
+        // A key with digits usually names a request or a client. There can be any number of those,
+        // so keep such keys out of the paths.
         if (!/\d/.test(key)) visit(part, `${path}.${key}`, depth + 1);
         else if (typeof part === 'object' && depth === 0) visit(part, '', depth + 2);
   };
@@ -56,15 +67,25 @@ function fieldsOf(json: string): Fields {
 }
 
 const guessedEntry = (entry: unknown): DeclaredEntry =>
-  entryOf(entry, Object.values(entry ?? {}).find((one) => typeof one === 'number') ?? 0);
+  entryOf(entry, Object.values(entry ?? {}).find((value) => typeof value === 'number') ?? 0);
 
 export class Summaries {
   private readonly fields = memoized(fieldsOf);
   private readonly entry = memoized((json) => guessedEntry(JSON.parse(json)));
+  /**
+   * The numeric fields that cannot be a term or an index, because they have decreased or left the
+   * plausible range.
+   */
   private readonly noCounters = new Set<string>();
+  /**
+   * The numeric fields that cannot be a commit index, because they have exceeded the log's length.
+   */
   private readonly noIndexes = new Set<string>();
 
-  /** `before` is the replica's last summary, unless it has restarted since. */
+  /**
+   * Summarizes a replica's state. `before` is the replica's previous summary, or undefined if the
+   * replica has just started or restarted.
+   */
   of(state: CustomState, before: ReplicaSummary | undefined): ReplicaSummary {
     const memory = this.fields(state.memory);
     const disk = this.fields(state.disk);

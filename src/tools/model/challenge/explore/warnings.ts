@@ -1,6 +1,7 @@
 /**
- * Signs that safety is lost, some steps before a checker can tell. They only steer the search: a protocol that is not
- * Raft may show them and be right.
+ * Heuristics that detect that a run is heading for a safety violation, some steps before a checker
+ * can prove one. They assume Raft's rules, so another protocol can trigger them and still be
+ * correct. They therefore only steer the search for bugs, and never decide a verdict.
  */
 import { commonLength } from '../../../../engine/measure/raft-safety.ts';
 import type { Versions } from './versions.ts';
@@ -10,7 +11,10 @@ import { isMajority } from '../../../../engine/quorum.ts';
 type Replicas = readonly ReplicaSummary[];
 type Confirmed = ReadonlySet<number>;
 
-/** A replica took back this vote, or fell back from this term. */
+/**
+ * The term and vote that a replica had just before it changed that vote or went back to an earlier
+ * term.
+ */
 export interface Retraction {
   readonly replica: number;
   readonly term: number;
@@ -25,27 +29,34 @@ const leads = ({ role }: ReplicaSummary): boolean => role.includes('lead');
 const lastTerm = ({ log }: ReplicaSummary): number => log.at(-1)?.term ?? 0;
 const isAsUpToDate = (a: ReplicaSummary, b: ReplicaSummary): boolean =>
   (lastTerm(a) - lastTerm(b) || a.log.length - b.log.length) >= 0;
-const holdsForMost = (all: Replicas, has: (one: ReplicaSummary) => boolean): boolean =>
+const holdsForMost = (all: Replicas, has: (replica: ReplicaSummary) => boolean): boolean =>
   isMajority(all.filter(has).length, all.length);
 const anyPair = (all: Replicas, holds: (a: ReplicaSummary, b: ReplicaSummary) => boolean) =>
   all.some((a, i) => all.some((b, j) => i !== j && holds(a, b)));
-const lacksCommitted = (one: ReplicaSummary, committer: ReplicaSummary): boolean =>
-  commonLength(committer.log, one.log) < committer.commitIndex;
+const lacksCommitted = (replica: ReplicaSummary, committer: ReplicaSummary): boolean =>
+  commonLength(committer.log, replica.log) < committer.commitIndex;
 
-/** Without a declaration only clients can show the loss of an entry, and only of one that they know of. */
-const mattersIfLost = (one: ReplicaSummary, committer: ReplicaSummary, confirmed: Confirmed) =>
+/**
+ * Returns true if `replica` lacks an entry that `committer` has committed, and the test could
+ * detect the loss of that entry. If the code does not export `raftState`, only the loss of an entry
+ * that was confirmed to a client is detectable.
+ */
+const mattersIfLost = (replica: ReplicaSummary, committer: ReplicaSummary, confirmed: Confirmed) =>
   committer.log
-    .slice(commonLength(committer.log, one.log), committer.commitIndex)
-    .some(({ request }) => one.isDeclared || confirmed.has(request));
+    .slice(commonLength(committer.log, replica.log), committer.commitIndex)
+    .some(({ request }) => replica.isDeclared || confirmed.has(request));
 
-/** Another replica could still ask for the vote that was taken back. */
+/**
+ * Returns true if another candidate could still win the vote that was retracted, so that the
+ * replica would vote twice in one term.
+ */
 function canVoteAgain(all: Replicas, { replica, term, votedFor }: Retraction): boolean {
   const voter = all[replica]!;
-  const canStand = (one: ReplicaSummary, id: number): boolean =>
+  const canStand = (candidate: ReplicaSummary, id: number): boolean =>
     id !== votedFor &&
-    (one.term < term || (one.term === term && one.votedFor === id)) &&
-    isAsUpToDate(one, voter);
-  // The vote matters only while its receiver can still use it.
+    (candidate.term < term || (candidate.term === term && candidate.votedFor === id)) &&
+    isAsUpToDate(candidate, voter);
+  // A second vote is harmful only while the candidate that got the first vote can still count it.
   const receiver = all[votedFor ?? replica]!;
   const isInUse = voter.term < term || (votedFor !== replica && receiver.term === term);
   return isInUse && voter.term <= term && all.some(canStand);
@@ -53,23 +64,26 @@ function canVoteAgain(all: Replicas, { replica, term, votedFor }: Retraction): b
 
 const hasUnelectedLeader = (all: Replicas): boolean =>
   all.some(
-    (one, id) =>
-      leads(one) &&
+    (replica, id) =>
+      leads(replica) &&
       !holdsForMost(
         all,
-        ({ term, votedFor }) => term > one.term || (term === one.term && votedFor === id),
+        ({ term, votedFor }) => term > replica.term || (term === replica.term && votedFor === id),
       ),
   );
 
 const canLoseCommitted = (all: Replicas, confirmed: Confirmed): boolean =>
   anyPair(
     all,
-    (one, committer) =>
-      mattersIfLost(one, committer, confirmed) &&
-      holdsForMost(all, (voter) => isAsUpToDate(one, voter) && !lacksCommitted(one, voter)),
+    (candidate, committer) =>
+      mattersIfLost(candidate, committer, confirmed) &&
+      holdsForMost(all, (voter) => isAsUpToDate(candidate, voter) && !lacksCommitted(candidate, voter)),
   );
 
-/** One of Raft's properties fails now, but no two replicas have applied different entries yet. */
+/**
+ * Returns true if the replicas' current state already violates one of Raft's safety properties,
+ * even if no client has seen the effect yet.
+ */
 const isUnsafe = (all: Replicas, confirmed: Confirmed): boolean =>
   anyPair(all, (a, b) => {
     const firstDifferent = commonLength(a.log, b.log);
@@ -81,11 +95,17 @@ const isUnsafe = (all: Replicas, confirmed: Confirmed): boolean =>
     return a.log.some(({ term }, at) => at >= firstDifferent && term === b.log[at]?.term);
   });
 
-/** Without a log: a majority may have nothing as new as what a client was told. */
+/**
+ * Returns true if a majority holds only versions older than the newest version returned to a
+ * client. This is the test for protocols without a log.
+ */
 const canMissAnswered = (all: Replicas, [latestAnswered]: ReplicaSummary['stamp']): boolean =>
   holdsForMost(all, ({ stamp }) => stamp[0] < latestAnswered);
 
-/** 0 if all looks well. The greater, the nearer a failure seems. */
+/**
+ * Rates how close the replicas seem to a safety failure: 0 if nothing looks wrong, 1 if a violation
+ * has become possible, and 2 if the state already looks unsafe.
+ */
 export function suspicionOf(
   all: Replicas,
   retraction: Retraction | null,
