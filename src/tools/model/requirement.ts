@@ -1,4 +1,7 @@
-/** What a verdict is made of. Headlines, colours and exit codes are derived from a list of these, and nothing else. */
+/**
+ * The status of one requirement. A report's headline, colour and exit code are derived only from a
+ * list of these statuses.
+ */
 export type RequirementStatus = 'met' | 'missed' | 'not-tested';
 
 export interface Requirement<Id extends string = string> {
@@ -6,7 +9,10 @@ export interface Requirement<Id extends string = string> {
   readonly status: RequirementStatus;
 }
 
-/** A list is met only if every requirement was tested and met. An empty list has tested nothing. */
+/**
+ * Combines the statuses of several requirements. The result is `met` only if every requirement was
+ * tested and met, so an empty list is `not-tested`.
+ */
 export function overallStatusOf(
   requirements: readonly Pick<Requirement, 'status'>[],
 ): RequirementStatus {

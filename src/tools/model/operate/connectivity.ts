@@ -1,4 +1,8 @@
-/** Records the true state of the network and replicas, to judge whether suspicions and refusals were justified. */
+/**
+ * Records the true state of the network and the replicas over time, as a list of periods in which
+ * nothing changes. The incident report uses it to judge whether a replica's suspicion or a refused
+ * request was justified.
+ */
 import { firstWhere } from '../../../engine/bisect.ts';
 import type { HostPair, PairFault } from '../../../engine/kernel/pairs.ts';
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
@@ -14,17 +18,24 @@ import { silencedRoutes } from '../survival/reach.ts';
 export interface ConnectivityPeriod {
   readonly since: Micros;
   readonly componentOfSite: readonly number[];
-  /** By run-wide replica index: whether the replica is up and not paused. */
+  /** For each replica, by its run-wide index, whether it is up and not paused. */
   readonly isLiveByReplica: readonly boolean[];
   readonly blockedPairs: readonly HostPair[];
-  /** See `silencedRoutes`. */
+  /**
+   * The pairs of sites between which every packet is lost, encoded as `from * world.sites + to`
+   * (see `silencedRoutes`).
+   */
   readonly silenced: ReadonlySet<number>;
   /** The leaders that can reach a majority. */
   readonly leaders: readonly Slot[];
-  /** The running leaders that cannot, but have not stepped down. */
+  /** The running leaders that cannot reach a majority, but have not stepped down yet. */
   readonly strandedLeaders: readonly Slot[];
 }
 
+/**
+ * Returns the index of the last item whose time is at most `time`, or -1. The items must be sorted
+ * by time.
+ */
 export function lastAtOrBefore<T>(
   items: readonly T[],
   time: Micros,
@@ -78,8 +89,8 @@ export class Connectivity implements RunObserver {
   }
 
   /**
-   * Returns the start of the latest continuous period in which `holds` was true. Null if there is no such period, or it
-   * had ended by time `after`.
+   * Returns the start of the latest continuous period in which `holds` was true. Returns null if
+   * there is no such period, or if it had ended by the time `after`.
    */
   startOfLatestPeriod(holds: (epoch: ConnectivityPeriod) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
@@ -88,7 +99,10 @@ export class Connectivity implements RunObserver {
       .since;
   }
 
-  /** True if replica `to` is live and can exchange messages with replica `from` in both directions. */
+  /**
+   * Returns true if replica `to` is live and can exchange messages with replica `from` in both
+   * directions.
+   */
   reaches(
     {
       componentOfSite,
@@ -170,7 +184,7 @@ export class Connectivity implements RunObserver {
     epochs.push({
       ...network,
       leaders: all.filter(hasMajority).map(({ slot }) => slot),
-      strandedLeaders: all.filter((one) => !hasMajority(one)).map(({ slot }) => slot),
+      strandedLeaders: all.filter((leader) => !hasMajority(leader)).map(({ slot }) => slot),
     });
   }
 }

@@ -1,4 +1,7 @@
-/** Every request that was due, sent or not, with the times that alerts and outages are measured by. */
+/**
+ * Lists every request that a client was due to send, including those that it skipped or still has
+ * queued, with the times from which alerts and outages are measured.
+ */
 import { isServed } from '../../../engine/history/history.ts';
 import { isSent, settledAt } from '../../../engine/measure/outcomes/judge.ts';
 import type { AnyRequest } from '../../../engine/measure/outcomes/judge.ts';
@@ -10,29 +13,41 @@ export interface DueRequest {
   readonly request: AnyRequest;
   readonly state: 'answered' | 'unanswered' | 'waiting';
   readonly dueAt: Micros;
-  /** When it settled, or the present if it is still waiting. */
+  /**
+   * The time at which the request was answered or failed, or the current time if it is still
+   * waiting.
+   */
   readonly settledAt: Micros;
-  /** The same, but including the backoff before a retry under a new id. */
+  /** Like `settledAt`, but extended by the backoff if the request is retried under a new id. */
   readonly waitedUntil: Micros;
-  /** When it failed, was skipped or passed its deadline, whichever came first. It may still be answered later. */
+  /**
+   * The time at which the request failed, was skipped or passed its deadline, whichever came first.
+   * An overdue request may still be answered later.
+   */
   readonly failedOrOverdueAt: Micros | null;
 }
 
-/** For each operation that is retried under a new id: when its backoff ended, or the present if it has not. */
+/**
+ * Returns, for each operation that is retried under a new id, the time at which its backoff ended.
+ * That is the current time if the client is still backing off.
+ */
 function backoffEnds(simulation: Simulation): Map<OperationId, Micros> {
   const ends = new Map<OperationId, Micros>();
   const latest = new Map<ClientId, OperationId>();
-  for (const one of simulation.history) {
-    const isRetry = (simulation.firstTry(one.id) ?? one.id) !== one.id;
-    if (isRetry) ends.set(latest.get(one.client)!, one.invokedAt);
-    latest.set(one.client, one.id);
+  for (const operation of simulation.history) {
+    const isRetry = (simulation.firstTry(operation.id) ?? operation.id) !== operation.id;
+    if (isRetry) ends.set(latest.get(operation.client)!, operation.invokedAt);
+    latest.set(operation.client, operation.id);
   }
   for (const client of simulation.congestion.retrying)
     ends.set(latest.get(client)!, simulation.now);
   return ends;
 }
 
-/** The requests that the run's outcomes count, and those still waiting, in the order in which they were due. */
+/**
+ * Returns all requests that have been due so far, whether sent, skipped or queued, in the order in
+ * which they were due.
+ */
 export function dueRequestsOf(simulation: Simulation): DueRequest[] {
   const { judge } = counterAt(simulation);
   const { log, queued, now } = judge.source;
@@ -53,13 +68,13 @@ export function dueRequestsOf(simulation: Simulation): DueRequest[] {
     };
   };
   return [
-    ...simulation.history.map((one) =>
-      timed(one, one.outcome === null ? 'waiting' : isServed(one) ? 'answered' : 'unanswered'),
+    ...simulation.history.map((operation) =>
+      timed(operation, operation.outcome === null ? 'waiting' : isServed(operation) ? 'answered' : 'unanswered'),
     ),
     ...Array.from({ length: log.skipped.length }, (_, at) =>
       timed(log.skipped.at(at)!, 'unanswered'),
     ),
-    ...queued.map((one) => timed(one, 'waiting')),
+    ...queued.map((request) => timed(request, 'waiting')),
   ].sort((a, b) => a.dueAt - b.dueAt);
 }
 
@@ -69,5 +84,8 @@ export const isSkipped = ({ request, state }: DueRequest): boolean =>
 export const isLate = ({ state, failedOrOverdueAt }: DueRequest): boolean =>
   state === 'answered' && failedOrOverdueAt !== null;
 
-/** Requests from one site to one service are monitored together, so that answers elsewhere hide no outage. */
+/**
+ * Returns a key for the request's site and service. Requests are monitored separately for each key,
+ * so that answers at other sites cannot hide an outage.
+ */
 export const originOf = ({ place, service }: AnyRequest): string => `${place} ${service}`;

@@ -23,7 +23,10 @@ const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>>
   skew: ['skew'],
 };
 
-/** Failure reasons that also occur without a fault, so they are no evidence of one. */
+/**
+ * The reasons for a failed request that also occur without any fault, and so do not count as
+ * detecting a fault.
+ */
 const WITHOUT_FAULT = new Set<UnansweredReason>([
   'contention',
   'limit',
@@ -32,7 +35,7 @@ const WITHOUT_FAULT = new Set<UnansweredReason>([
   'unknown',
 ]);
 
-/** Why a request had no answer by `time`. */
+/** Returns the reason why a request had no answer by `time`. */
 function reasonAt(
   watch: Watch,
   { request, state, settledAt }: DueRequest,
@@ -49,6 +52,7 @@ function reasonAt(
   );
 }
 
+/** Returns true if the fault could have caused the alert. */
 function explains(
   watch: Watch,
   measures: Measures,
@@ -65,22 +69,26 @@ function explains(
   // Skip `suspicion` alerts, which `firstSignOf` handles. Also skip clock skew: it drops no messages, so it cannot
   // explain lag or failed requests.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
-  // A second primary is the sign of a takeover, not of the fault before it.
+  // Do not attribute a split brain to the fault, because it is caused by the takeover that followed
+  // the fault.
   if (name === 'splitBrain') return false;
   // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
   if (name === 'lag')
     return raisedAt - watch.ticks[raisedAt / TICK]!.replicationLag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
-  return due.some((one) => {
-    const hasMissed = one.failedOrOverdueAt !== null && isBetween(one.failedOrOverdueAt);
-    const isStalled = name === 'outage' && one.dueAt < raisedAt && one.settledAt > raisedAt - TICK;
+  return due.some((dueRequest) => {
+    const hasMissed = dueRequest.failedOrOverdueAt !== null && isBetween(dueRequest.failedOrOverdueAt);
+    const isStalled = name === 'outage' && dueRequest.dueAt < raisedAt && dueRequest.settledAt > raisedAt - TICK;
     if (!hasMissed && !isStalled) return false;
-    const reason = reasonAt(watch, one, raisedAt);
+    const reason = reasonAt(watch, dueRequest, raisedAt);
     return reason.startsWith('queue-') ? isOfHost : !WITHOUT_FAULT.has(reason);
   });
 }
 
-/** The time at which an alert or a failure detector first detected the fault. Null if neither did before `until`. */
+/**
+ * Returns the time at which an alert or a failure detector first detected the fault, or null if
+ * neither did before `until`.
+ */
 export function firstSignOf(
   watch: Watch,
   measures: Measures,
@@ -93,10 +101,10 @@ export function firstSignOf(
     ({ since, faultSince }) => faultSince !== null && faultSince >= fault.at && since < until,
   );
   const alert = alerts.find(
-    (one) =>
-      one.raisedAt >= fault.at &&
-      one.raisedAt < (suspicion?.since ?? until) &&
-      explains(watch, measures, due, fault, one),
+    (candidate) =>
+      candidate.raisedAt >= fault.at &&
+      candidate.raisedAt < (suspicion?.since ?? until) &&
+      explains(watch, measures, due, fault, candidate),
   );
   return alert?.raisedAt ?? suspicion?.since ?? null;
 }

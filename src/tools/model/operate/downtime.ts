@@ -1,4 +1,7 @@
-/** Measures outages over all requests that were due: those that failed, stalled or were never sent. */
+/**
+ * Measures the longest outage over all requests that were due, including those that failed, stalled
+ * or were never sent.
+ */
 import { longestOutageAmong } from '../../../engine/measure/outages.ts';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -12,7 +15,10 @@ import type { Watch } from './watch.ts';
 
 type Reasons = readonly (UnansweredReason | null | undefined)[];
 
-/** Lost messages and an unreachable leader are not among these: the client could still reach a quorum. */
+/**
+ * The reasons for an unanswered request which mean that the client could not reach a quorum. Lost
+ * messages and an unreachable leader are not listed, because a quorum was still reachable then.
+ */
 export const WITHOUT_QUORUM: Reasons = [
   'replica-down',
   'replica-unreachable',
@@ -21,9 +27,13 @@ export const WITHOUT_QUORUM: Reasons = [
   'partition-limit',
 ];
 
-/** When the request's wait stopped having one of the `excluded` reasons. Null if it had one to its end. */
-function countedSince(watch: Watch, one: DueRequest, excluded: Reasons): Micros | null {
-  const { request, state, dueAt, settledAt } = one;
+/**
+ * Returns the time from which the request's wait counts as downtime, which is when the last
+ * `excluded` reason stopped applying. Returns null if such a reason applied until the end of the
+ * wait.
+ */
+function countedSince(watch: Watch, dueRequest: DueRequest, excluded: Reasons): Micros | null {
+  const { request, state, dueAt, settledAt } = dueRequest;
   if (excluded.length === 0) return dueAt;
   if (state === 'unanswered') {
     const reason = isSent(request)
@@ -39,7 +49,10 @@ function countedSince(watch: Watch, one: DueRequest, excluded: Reasons): Micros 
   return last < 0 ? dueAt : (epochs[last + 1]?.since ?? null);
 }
 
-/** The longest outage among `requests`, leaving out the time that they failed for an `excluded` reason. */
+/**
+ * Returns the longest outage among `requests`, not counting the time in which they failed for an
+ * `excluded` reason.
+ */
 export function longestDowntime(
   watch: Watch,
   requests: readonly DueRequest[],
@@ -47,10 +60,11 @@ export function longestDowntime(
   excluded: Reasons = [],
 ): Micros {
   const isInStall = duringStall(stalls);
-  const hasFailed = (one: DueRequest): boolean => {
-    const { request, state, settledAt } = one;
-    if (state === 'unanswered' || isInStall(one)) return true;
-    // Time in a waiting room that keeps moving is latency.
+  const hasFailed = (dueRequest: DueRequest): boolean => {
+    const { request, state, settledAt } = dueRequest;
+    if (state === 'unanswered' || isInStall(dueRequest)) return true;
+    // A request that is still queued in a waiting room, outside any stall, counts as latency and
+    // not as a failure.
     if (!isSent(request)) return false;
     const waited = settledAt - request.invokedAt;
     const least = THRESHOLDS.outage;

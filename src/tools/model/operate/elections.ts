@@ -1,13 +1,16 @@
-/** Records when replicas stood for election or were promoted, so that neither is named as a cause unless it happened. */
+/**
+ * Records when replicas ran for election or were promoted by force, so that the incident report
+ * names an election or takeover as a cause only if it really happened.
+ */
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
 import type { Micros } from '../../../engine/model.ts';
 
-/** The time for which a replica asked for votes, or for pre-votes. */
+/** A period in which a replica requested votes or pre-votes. */
 interface Campaign {
   readonly slot: Slot;
   readonly since: Micros;
   until: Micros;
-  /** False for a round of pre-votes during which nobody became a candidate. */
+  /** False for a round of pre-votes during which no replica became a candidate. */
   isElection: boolean;
 }
 
@@ -21,7 +24,10 @@ export class Elections implements RunObserver {
     this.replicas = replicas;
   }
 
-  /** True if one of `slots` took part in an election as a candidate, at some time from `from` to `to`. */
+  /**
+   * Returns true if any of the replicas in `slots` was a candidate in an election at some time
+   * between `from` and `to`.
+   */
   wasHeld(slots: readonly Slot[], from: Micros, to: Micros): boolean {
     return this.campaigns.some(
       ({ slot, since, until, isElection }) =>

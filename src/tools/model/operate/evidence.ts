@@ -6,9 +6,12 @@ import { lastAtOrBefore } from './connectivity.ts';
 import type { Connectivity } from './connectivity.ts';
 
 /**
- * What went wrong with a message. `lost`: dropped by a lossy link or the user. `rerouted`: sent into a cut that routing
- * had not yet noticed. `misdirected`: its receiver was down or cut off. `full`: the queue was full. `contended`:
- * another Paxos proposer came first.
+ * What went wrong with a message.
+ * - `lost`: a lossy link or the user dropped it.
+ * - `rerouted`: it was sent over a cut link before routing had noticed the cut.
+ * - `misdirected`: its receiver was down or cut off.
+ * - `full`: the receiver's queue was full.
+ * - `contended`: another Paxos proposer came first.
  */
 export type MessageFault = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'contended';
 
@@ -16,14 +19,20 @@ export interface RequestEvidence {
   /** The last time at which a message for this request was in flight, or a replica answered the request. */
   lastActivityAt: Micros;
   readonly messageFaults: Set<MessageFault>;
-  /** Calls to other services: the calling replica, and the one called. */
+  /**
+   * The calls that this request made to other services, each as the calling replica and the called
+   * replica.
+   */
   readonly calls: (readonly [from: Slot, to: Slot])[];
 }
 
 export class EvidenceObserver implements RunObserver {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
-  /** The times of each kind of `MessageFault`, such as a lost message or heartbeat, per service and in order. */
+  /**
+   * For each service and kind of `MessageFault`, the times at which it occurred, in ascending
+   * order. This includes messages that belong to no request, such as heartbeats.
+   */
   private readonly messageFaultTimes = new Map<string, Micros[]>();
 
   constructor(connectivity: Connectivity) {
@@ -41,7 +50,7 @@ export class EvidenceObserver implements RunObserver {
     return known;
   }
 
-  /** True if any message of the service had this problem between `from` and `to`. */
+  /** Returns true if any message of the service had this problem between `from` and `to`. */
   hadMessageFault(service: number, messageFault: MessageFault, from: Micros, to: Micros): boolean {
     const times = this.messageFaultTimes.get(`${service} ${messageFault}`) ?? [];
     return (times[lastAtOrBefore(times, to, (time) => time)] ?? -Infinity) >= from;

@@ -18,7 +18,10 @@ export interface BreakQuestion {
   readonly maxRuns: number;
   /** The first seed that the search tries. */
   readonly firstSeed?: number;
-  /** The run's table of failures. A write that it loses is the first finding. */
+  /**
+   * The run's table of survived failures. If a failure in it loses a write, that failure is
+   * reported until the search finds a counterexample itself.
+   */
   readonly table?: SurvivalTable;
 }
 
@@ -36,7 +39,7 @@ export interface BreakFinding extends TimedRun {
   readonly faults: readonly Fault[];
   readonly addedRequestCount: number;
   readonly incident: Incident;
-  /** Set if it is a case of the table. */
+  /** Set if the finding comes from the table of survived failures instead of the random search. */
   readonly outcome?: FailureOutcome;
 }
 

@@ -1,4 +1,7 @@
-/** What a run's settings guarantee, whatever this one run happened to show. */
+/**
+ * Derives the guarantees that a run's settings provide, regardless of whether this particular run
+ * showed an anomaly.
+ */
 import { promisesLinearizability } from '../../../engine/analysis/promises-linearizability.ts';
 import { activeRules } from '../../../engine/protocol/policy/config.ts';
 import { isPromised, wasTakenOver } from '../../../engine/run/guarantees.ts';
@@ -7,14 +10,18 @@ import type { Mode } from '../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { SWARM_PROPERTIES } from '../swarm/properties.ts';
 
-/** The names of the guarantees that hold in each scope. A scope has the same name in every rerun. */
+/**
+ * The names of the guarantees that hold in each scope. A scope is a service at the start, at the
+ * end or throughout the run, or the scenario's invariants. Its name is the same in every rerun, so
+ * reruns can be compared.
+ */
 export type Guarantees = Readonly<Record<string, readonly string[]>>;
 
-/** What one order of all writes gives, even if reads bypass it. */
+/** The guarantees that follow from a total order of writes, even if reads bypass that order. */
 const ORDERED = ['no-double-spend', 'nothing-lost'];
 const FRESH = 'quorum-reads-are-fresh';
 
-/** The guarantees of a service in `mode`, without takeovers and rules. */
+/** Returns the guarantees of a service in `mode`, ignoring forced takeovers and policy rules. */
 function ofMode(simulation: Simulation, id: string, mode: Mode): string[] {
   const { scenario, requests } = simulation;
   const settings = scenario.services[id]!;
@@ -27,7 +34,7 @@ function ofMode(simulation: Simulation, id: string, mode: Mode): string[] {
   const service = resolveServiceInMode(id, settings, mode);
   if (service.read === 'SERIAL' && service.write === 'SERIAL') return all;
   const fresh = SWARM_PROPERTIES.find(({ name }) => name === FRESH)!;
-  const merges = [key, ...others].every((one) => requests.measurer.world.merges?.(id, one));
+  const merges = [key, ...others].every((keyName) => requests.measurer.world.merges?.(id, keyName));
   return [
     ...(String(service.write).endsWith('SERIAL') ? ORDERED : merges ? ['nothing-lost'] : []),
     ...(fresh.given({ scenario, service, faults: new Set() }) ? [FRESH] : []),
@@ -38,8 +45,8 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
   const { scenario, history } = simulation;
   const scopes = Object.entries(scenario.services).flatMap(([id, { mode, policy }]) => {
     const pays = history.some(({ service, op }) => service === id && op.f === 'update');
-    const inMode = (one: Mode): string[] =>
-      ofMode(simulation, id, one).filter((name) => pays || name !== 'no-double-spend');
+    const inMode = (serviceMode: Mode): string[] =>
+      ofMode(simulation, id, serviceMode).filter((name) => pays || name !== 'no-double-spend');
     const isOverridden =
       wasTakenOver(simulation) ||
       activeRules(policy).some(({ read, write, takeover }) => read ?? write ?? takeover);
@@ -49,11 +56,14 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
       [`${id} throughout`, isOverridden ? [] : inMode(mode)],
     ] as const;
   });
-  const invariants = (scenario.invariants ?? []).filter((one) => isPromised(one, simulation));
+  const invariants = (scenario.invariants ?? []).filter((invariant) => isPromised(invariant, simulation));
   return { ...Object.fromEntries(scopes), invariants: invariants.map(({ name }) => name) };
 }
 
-/** The guarantees of `before` that `after` lacks. Fresh reads are named only if linearizability is not. */
+/**
+ * Returns the guarantees that `before` has and `after` lacks. If linearizability is among them,
+ * fresh reads are omitted as redundant.
+ */
 export function givenUp(before: Guarantees, after: Guarantees): string[] {
   const lacking = new Set(
     Object.entries(before).flatMap(([scope, names]) =>

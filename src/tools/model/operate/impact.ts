@@ -1,4 +1,4 @@
-/** Groups the requests that went wrong by cause and by site. */
+/** Groups a run's unanswered and inconsistent requests by cause and by site. */
 import { group } from 'd3-array';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros, OperationId } from '../../../engine/model.ts';
@@ -18,7 +18,9 @@ export interface ImpactCause {
   readonly class: IncidentClass;
   readonly reason: UnansweredReason | AnswerAnomaly;
   readonly operations: OperationId[];
-  /** Its requests that were never sent, and so are not among `operations`. */
+  /**
+   * The number of requests in this group that were never sent. They are not listed in `operations`.
+   */
   notSent: number;
   /** `firstAt` is when the earliest request with this cause was due, and `client` is its client. */
   readonly firstAt: Micros;
@@ -39,18 +41,22 @@ interface SiteImpact {
 }
 
 export interface Impact {
-  /**
-   * The settled requests, sent or not. `unansweredOrInconsistent` counts those that were `unanswered` or
-   * `inconsistent`.
-   */
+  /** The number of requests that are no longer waiting, whether or not they were sent. */
   readonly requests: number;
   readonly unansweredOrInconsistent: number;
   readonly unanswered: number;
   readonly inconsistent: number;
-  /** Answers that came after their deadline. `stalled` of them had waited while their site got no answer at all. */
+  /** The number of answers that came after their deadline. */
   readonly lateAnswers: number;
+  /**
+   * The number of late answers that were awaited during a stall, when their site got no answer at
+   * all.
+   */
   readonly stalled: number;
-  /** Requests that are still waiting past their deadline. They are not among `requests`. */
+  /**
+   * The number of requests that are still waiting past their deadline. They are not counted in
+   * `requests`.
+   */
   readonly overdue: number;
   readonly countsByClass: Readonly<Record<IncidentClass, number>>;
   /** The unanswered and inconsistent requests grouped by reason, most frequent first. */
@@ -80,11 +86,11 @@ function classify(
 function causesOf(watch: Watch, due: readonly DueRequest[], wrong: WrongAnswers): ImpactCause[] {
   const { scenario } = watch.simulation;
   const causes = new Map<string, ImpactCause>();
-  for (const one of due) {
-    const found = classify(watch, one, wrong);
+  for (const dueRequest of due) {
+    const found = classify(watch, dueRequest, wrong);
     if (!found) continue;
     const [kind, reason] = found;
-    const { request, dueAt, settledAt } = one;
+    const { request, dueAt, settledAt } = dueRequest;
     const cause = causes.get(found.join()) ?? {
       class: kind,
       reason,
@@ -128,7 +134,7 @@ export function impactOf(
         unanswered: idsOf('unanswered'),
         notSent: own.filter(isSkipped).length,
         inconsistent: idsOf('answered').filter((id) => wrong.has(id)),
-        stalled: own.filter((one) => isLate(one) && isInStall(one)).length,
+        stalled: own.filter((dueRequest) => isLate(dueRequest) && isInStall(dueRequest)).length,
         overdue: waiting.filter(({ failedOrOverdueAt }) => failedOrOverdueAt !== null).length,
         longestOutage: Math.max(
           longestDowntime(watch, own, stalls),
@@ -139,9 +145,9 @@ export function impactOf(
       };
     })
     .filter(({ requests, overdue, longestOutage }) => requests + overdue + longestOutage > 0);
-  const total = (of: (site: SiteImpact) => number) => sites.reduce((sum, one) => sum + of(one), 0);
+  const total = (of: (site: SiteImpact) => number) => sites.reduce((sum, site) => sum + of(site), 0);
   const countOf = (kind: IncidentClass): number =>
-    causes.reduce((sum, one) => sum + (one.class === kind ? sizeOf(one) : 0), 0);
+    causes.reduce((sum, cause) => sum + (cause.class === kind ? sizeOf(cause) : 0), 0);
   const unanswered = total((site) => site.unanswered.length + site.notSent);
   const inconsistent = total((site) => site.inconsistent.length);
   return {

@@ -1,3 +1,10 @@
+/**
+ * Builds the incident report of a run: which requests went unanswered or got inconsistent answers
+ * and why, which guarantees were violated, when faults were detected, and the resulting alerts and
+ * KPIs. Its input is a `Watch`, which is a simulation together with the observers that record those
+ * facts.
+ */
+
 import type { Measures } from '../../../engine/measure/measures.ts';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -43,26 +50,43 @@ interface HarmfulPromotion extends Omit<RuleChange, 'isPromotion'> {
   readonly harm: 'split-brain' | 'lost-writes';
 }
 
-/** What a run put to the test. */
+/**
+ * What a run actually tested. A run without requests, writes or checks cannot show that a system is
+ * safe.
+ */
 interface IncidentCoverage {
-  /** The hosts that were asked while the latest fault lasted, or at any time if there was none. */
+  /**
+   * The hosts that received requests during the latest fault, or at any time if there was no fault.
+   */
   readonly askedHosts: readonly string[];
   readonly hasConfirmedWrite: boolean;
-  /** True if a checker, an invariant or the audit of the money could have found fault with an answer. */
+  /**
+   * True if a consistency checker, an invariant or the audit of balances could have detected a
+   * wrong answer.
+   */
   readonly isChecked: boolean;
 }
 
 export interface Incident extends Impact {
   readonly outcomes: ReportedOutcomes;
   readonly at: Micros;
-  /** Requests that are still in the waiting room. They are not among `requests`. */
+  /**
+   * The number of requests that are still queued in the waiting room. They are not counted in
+   * `requests`.
+   */
   readonly queuedRequests: number;
-  /** Requests that a busy client never sent. They are among `unanswered`. */
+  /**
+   * The number of requests that were never sent because their client was busy. They are counted in
+   * `unanswered`.
+   */
   readonly unsentRequests: number;
   /** The periods in which a site had requests due and got no answer from a service. */
   readonly stalls: readonly { site: string; service: string; since: Micros; until: Micros }[];
   readonly splitBrains: readonly SplitBrainPeriod[];
-  /** RPO in time: from the start of the first lost write to the acknowledgement of the last. */
+  /**
+   * The recovery point (RPO) as a duration: from the start of the first lost write to the
+   * acknowledgement of the last lost write.
+   */
   readonly recoveryPoint: Micros;
   readonly coverage: IncidentCoverage;
   readonly guarantees: Guarantees;
@@ -79,7 +103,10 @@ export interface Incident extends Impact {
     readonly noticedAt: Micros | null;
   }[];
   readonly ruleChanges: readonly RuleChange[];
-  /** The promotions, by a rule or (`ruleId` is null) by an operator, that caused a split brain or lost writes. */
+  /**
+   * The forced promotions that caused a split brain or lost writes. `ruleId` is null if an operator
+   * made the promotion instead of a policy rule.
+   */
   readonly harmfulPromotions: readonly HarmfulPromotion[];
   readonly suspicions: readonly HostSuspicion[];
   readonly alerts: readonly Alert[];
@@ -117,9 +144,9 @@ function eventsOf(
     if (!beginsFault(intervention)) return { intervention, noticedAt: null };
     const later = all.filter(({ at }) => at > intervention.at);
     const repaired = later.find(repairsFault)?.at ?? Infinity;
-    const next = later.find((one) => beginsFault(one) && one.at >= intervention.at + INSTANT);
+    const next = later.find((event) => beginsFault(event) && event.at >= intervention.at + INSTANT);
     const until = Math.min(next?.at ?? Infinity, repaired + window);
-    const { at } = all.find((one) => beginsFault(one) && one.at > intervention.at - INSTANT)!;
+    const { at } = all.find((event) => beginsFault(event) && event.at > intervention.at - INSTANT)!;
     return {
       intervention,
       noticedAt: firstSignOf(watch, measures, due, alerts, { ...intervention, at }, until),
@@ -143,7 +170,11 @@ function suspicionsOf({ simulation, suspicions, connectivity }: Watch): HostSusp
   return [...groups.values()];
 }
 
-/** Each harm is put down to the promotion nearest before the split brain, or after the lost write was confirmed. */
+/**
+ * Returns the promotions that caused harm. A split brain is attributed to the last promotion before
+ * it. A rolled-back write is attributed to an earlier promotion that caused a split brain, or else
+ * to the first promotion after the write was confirmed.
+ */
 function harmfulPromotionsOf(
   { simulation, rules, primaries, elections, connectivity }: Watch,
   events: Incident['events'],
@@ -151,25 +182,26 @@ function harmfulPromotionsOf(
 ): HarmfulPromotion[] {
   const asked = [
     ...rules.changes.flatMap(({ isPromotion, ...change }) => (isPromotion ? change : [])),
-    ...events.flatMap(({ intervention: one }) =>
-      one.kind === 'takeover'
-        ? { at: one.at, service: one.service, host: one.host, ruleId: null }
+    ...events.flatMap(({ intervention: event }) =>
+      event.kind === 'takeover'
+        ? { at: event.at, service: event.service, host: event.host, ruleId: null }
         : [],
     ),
   ].sort((a, b) => a.at - b.at);
-  // One that its replica ignored, for example while it was down, caused nothing.
+  // Keep only the promotions that took effect. A replica can ignore a promotion, for example while
+  // it is down.
   const done = elections.takeovers.map(({ at, slot }) => {
     const { service, host } = connectivity.world.slots[slot]!;
     return asked.findLast(
-      (one) =>
-        one.at <= at &&
-        one.service === connectivity.world.services[service]!.name &&
-        one.host === simulation.scenario.hosts[host]!.id,
+      (promotion) =>
+        promotion.at <= at &&
+        promotion.service === connectivity.world.services[service]!.name &&
+        promotion.host === simulation.scenario.hosts[host]!.id,
     );
   });
-  const all = asked.filter((one) => done.includes(one));
+  const all = asked.filter((promotion) => done.includes(promotion));
   const splitting = primaries.splitBrains.map(({ service, hosts, since }) =>
-    all.findLast((one) => one.service === service && hosts.includes(one.host) && one.at <= since),
+    all.findLast((promotion) => promotion.service === service && hosts.includes(promotion.host) && promotion.at <= since),
   );
   const losing = new Set(
     lostWrites
@@ -177,16 +209,17 @@ function harmfulPromotionsOf(
       .map(({ version }) => {
         const write = simulation.operation(version);
         const own = all.filter(({ service }) => service === write?.service);
-        // An old primary goes on confirming writes after its rival's promotion.
+        // Look for a promotion before the write first, because in a split brain the old primary
+        // keeps confirming writes after the new primary is promoted.
         const during = own.findLast(
-          (one) => splitting.includes(one) && one.at <= write!.finishedAt,
+          (promotion) => splitting.includes(promotion) && promotion.at <= write!.finishedAt,
         );
         return during ?? own.find(({ at }) => at >= write!.finishedAt);
       }),
   );
-  return all.flatMap((one): HarmfulPromotion[] => {
-    if (splitting.includes(one)) return [{ ...one, harm: 'split-brain' }];
-    return losing.has(one) ? [{ ...one, harm: 'lost-writes' }] : [];
+  return all.flatMap((promotion): HarmfulPromotion[] => {
+    if (splitting.includes(promotion)) return [{ ...promotion, harm: 'split-brain' }];
+    return losing.has(promotion) ? [{ ...promotion, harm: 'lost-writes' }] : [];
   });
 }
 
@@ -230,7 +263,8 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   const { wrong, breached: violatedInvariants } = anomaliesOf(watch, measures);
   const impact = impactOf(watch, due, stalls, byOutcome(simulation, wrong));
   const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
-  // An answer that no checker covers counts only where the audit of the money has found fault with some.
+  // Exclude the answers that no consistency checker covers, unless the audit of balances found
+  // errors in some of them.
   const checked = availability.answered - (impact.inconsistent > anomalies ? 0 : unchecked);
   const alerts = alertsOf(watch, measures, due, thresholds);
   const events = eventsOf(watch, measures, due, alerts, thresholds.window);
@@ -295,6 +329,6 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   };
 }
 
-/** Simulates `run` up to `until` and returns its incident report; null if the run is invalid. */
+/** Simulates `run` up to `until` and returns its incident report, or null if the run is invalid. */
 export const incidentIn = ({ run, until }: TimedRun): Incident | null =>
   resolveScenario(run).ok ? incidentOf(new Watch(run, until).runUntil(until)) : null;

@@ -1,4 +1,7 @@
-/** Plans the battery's split brain: the leader on one side, and on the other a quorum that can replace it. */
+/**
+ * Plans the split-brain test: a partition with the leader on one side, and on the other side a
+ * quorum that can replace it.
+ */
 import { apart, cutOff } from '../../../engine/scenario/failures.ts';
 import type { FailureSpan, FailureDomain } from '../../../engine/scenario/failures.ts';
 import { sidesOf } from '../../../engine/scenario/sides.ts';
@@ -8,13 +11,14 @@ import type { Intervention } from '../../../engine/scenario/types.ts';
 export interface MinorityPartition {
   /** The hosts that are cut off. */
   readonly minorityHosts: readonly string[];
-  /** False if the other hosts cannot go on alone, whichever way the leader is cut off. */
+  /** False if the remaining hosts cannot form a quorum, however the leader is cut off. */
   readonly othersKeepQuorum: boolean;
 }
 
 /**
- * `places` begins with that of `leader`, a host of `service`. `failureTargets` names the places or hosts that are cut
- * off.
+ * Returns the faults that cut off `leader`, a host of `service`, together with as many other places
+ * as the remaining hosts can spare. `places` must start with the leader's place. In the result,
+ * `failureTargets` names the places or hosts that are cut off.
  */
 export function planSplit(
   simulation: Simulation,
@@ -44,7 +48,8 @@ export function planSplit(
       parts.length === 2 && parts.some(({ hosts }) => !hosts.includes(leader) && isQuorum(hosts));
     return { failureTargets: side.map(({ id }) => id), faults, minorityHosts, othersKeepQuorum };
   };
-  // Places with clients come first: a deposed leader that nobody asks cannot answer wrongly.
+  // Prefer to cut off places with clients, because a deposed leader can give a wrong answer only if
+  // it gets requests.
   const hasClients = ({ hosts }: FailureDomain): number =>
     Number(scenario.clients.some(({ host }) => hosts.includes(host)));
   const side = places.slice(0, 1);
@@ -56,7 +61,8 @@ export function planSplit(
   const cut = cutAround(side);
   const others = peers.filter((id) => id !== leader);
   if (cut.othersKeepQuorum || !isQuorum(others)) return cut;
-  // The leader's place is a hub, or holds too many replicas. Blocking its host leaves the others their routes.
+  // The leader's place is a network hub or holds too many replicas, so block only the leader's
+  // host. The other hosts then keep their routes.
   const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
   const faults = apart(group([leader]), group(others), span);
   return { failureTargets: [leader], faults, minorityHosts: [leader], othersKeepQuorum: true };

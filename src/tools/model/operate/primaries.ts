@@ -33,7 +33,7 @@ export class SplitBrainObserver implements RunObserver {
 
   private updateSplitBrains(now: Micros): void {
     Object.keys(this.scenario.services).forEach((service, index) => {
-      const rivals = rivalPrimaries(this.replicas().filter((one) => one.service === index));
+      const rivals = rivalPrimaries(this.replicas().filter((replica) => replica.service === index));
       const hosts = rivals.map(({ host }) => this.scenario.hosts[host]!.id);
       const open = this.splitBrains.find(
         (brain) => brain.service === service && brain.until === null,

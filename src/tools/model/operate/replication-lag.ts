@@ -1,4 +1,8 @@
-/** Measures replication lag: how long a replica has lacked data that another replica has. */
+/**
+ * Measures replication lag: how long a replica has lacked data that another replica has. Each
+ * sample records the service's newest data as a target for every replica. A replica's lag is the
+ * age of the oldest target that it has not reached yet.
+ */
 import { NO_HISTORY, dominates } from '../../../engine/causality/version-vector.ts';
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
 import { branchOf, onSurvivingBranch } from '../../../engine/measure/branches.ts';
@@ -29,20 +33,23 @@ function targetOf(running: readonly ReplicaView[]): CatchUpTarget['isReached'] {
   const newest = new Map<string, HeldVersion[]>();
   for (const version of running.flatMap(({ protocol, state }) => protocol.versions(state!))) {
     const known = newest.get(version.key) ?? [];
-    if (known.some((one) => covers(one, version))) continue;
-    newest.set(version.key, [...known.filter((one) => !covers(version, one)), version]);
+    if (known.some((other) => covers(other, version))) continue;
+    newest.set(version.key, [...known.filter((other) => !covers(version, other)), version]);
   }
   const wanted = [...newest.values()].flat();
   return (replica) => {
     const held = versionsOn(replica);
     return wanted.every(
-      (one) => !replica.protocol.responsible(replica.state!, one.key) || covers(held(one.key), one),
+      (version) => !replica.protocol.responsible(replica.state!, version.key) || covers(held(version.key), version),
     );
   };
 }
 
 export class LagSampler implements RunObserver {
-  /** By service and replica: the sampled states of the service that the replica has not reached yet, oldest first. */
+  /**
+   * For each service and replica, the sampled states of the service that the replica has not caught
+   * up with yet, oldest first.
+   */
   private readonly targets: Map<Slot, CatchUpTarget[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 
@@ -61,7 +68,7 @@ export class LagSampler implements RunObserver {
       const isReached = targetOf(running);
       // A replica counts as lagging while other replicas hold hints (undelivered writes) for it.
       const hinted = new Set(
-        running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
+        running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((hint) => hint.owner)),
       );
       const targets = (this.targets[running[0]!.service] ??= new Map<Slot, CatchUpTarget[]>());
       for (const replica of running) {

@@ -1,4 +1,7 @@
-/** Records what the replicas' policy rules did by themselves, such as an automatic promotion. */
+/**
+ * Records the changes that the replicas' policy rules made automatically, such as a promotion to
+ * primary.
+ */
 import type { RunObserver, Slot } from '../../../engine/kernel/ports.ts';
 import type { World } from '../../../engine/measure/world.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -11,7 +14,7 @@ export interface RuleChange {
   readonly host: string;
   /** The rule that came into force; null if the service's own settings apply again. */
   readonly ruleId: string | null;
-  /** True if the rule made a primary of a replica that was none. */
+  /** True if the rule promoted a replica that was not already the primary. */
   readonly isPromotion: boolean;
 }
 

@@ -1,4 +1,8 @@
-/** Finds the periods in which a site had requests due and got no answer at all. */
+/**
+ * Finds stalls: periods in which a site had requests due for a service, and got no answer at all.
+ * Each gap between two consecutive answers is a stall if requests were waiting in it for longer
+ * than the site's threshold.
+ */
 import { group } from 'd3-array';
 import type { Micros } from '../../../engine/model.ts';
 import type { Baseline } from './baseline.ts';
@@ -7,14 +11,14 @@ import { originOf } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 
 export interface Stall {
-  /** The site's first request of the period, which names the site and the service. */
+  /** The first request of the stall, which identifies the site and the service. */
   readonly request: DueRequest['request'];
   readonly since: Micros;
   /** The last moment at which a request was waiting or failed. */
   readonly until: Micros;
-  /** When a monitor could tell that it had lasted as long as its limit. */
+  /** The time at which monitoring could first detect that the stall had reached its threshold. */
   readonly detectableAt: Micros;
-  /** The site's next answer, if any. */
+  /** The time of the site's next answer, if any. */
   readonly nextAnswerAt: Micros | null;
 }
 
@@ -29,13 +33,14 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
   let previous = 0;
   let outstanding: DueRequest | null = null;
   for (const end of [...answers, Infinity]) {
-    // Of the requests that outlast the previous answer, the longest-lived stands for all.
+    // Of the requests that were still waiting at the previous answer, carry over only the request
+    // that waits longest.
     const due: DueRequest[] =
       outstanding && outstanding.waitedUntil > previous ? [outstanding] : [];
     for (; next < requests.length && requests[next]!.dueAt <= end; next++) {
-      const one = requests[next]!;
-      due.push(one);
-      if (!outstanding || one.waitedUntil > outstanding.waitedUntil) outstanding = one;
+      const dueRequest = requests[next]!;
+      due.push(dueRequest);
+      if (!outstanding || dueRequest.waitedUntil > outstanding.waitedUntil) outstanding = dueRequest;
     }
     const since = Math.max(previous, due[0]?.dueAt ?? Infinity);
     previous = end;
@@ -44,13 +49,14 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     const limit = limits.stallThreshold(request, least);
     let detectableAt = Infinity;
     let until = since;
-    for (const one of due) {
-      // A request made after the limit must itself fail or stall: one refusal followed by idle time is no outage.
+    for (const dueRequest of due) {
+      // A request that is due after the threshold has passed counts only once it fails or stalls
+      // itself. Otherwise a single refusal followed by idle time would look like an outage.
       const showsAt =
-        one.dueAt <= since + limit
+        dueRequest.dueAt <= since + limit
           ? since + limit
-          : Math.min(one.failedOrOverdueAt ?? Infinity, one.dueAt + limit);
-      const waitedUntil = Math.min(one.waitedUntil, end);
+          : Math.min(dueRequest.failedOrOverdueAt ?? Infinity, dueRequest.dueAt + limit);
+      const waitedUntil = Math.min(dueRequest.waitedUntil, end);
       if (showsAt > waitedUntil) continue;
       detectableAt = Math.min(detectableAt, showsAt);
       until = Math.max(until, waitedUntil);
@@ -67,14 +73,17 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
   return stalls;
 }
 
-/** The stalls that lasted `least` or their site's limit, in the order of their start. */
+/**
+ * Returns the stalls, in order of their start. A stall must last at least `least`, or longer if its
+ * site is slow even without faults.
+ */
 export const stallsOf = (requests: readonly DueRequest[], limits: Limits, least: Micros): Stall[] =>
   [...group(requests, ({ request }) => originOf(request)).values()]
     .flatMap((own) => stallsAtSite(own, limits, least))
     .sort((a, b) => a.since - b.since);
 
-/** Returns a test of whether a request waited during a stall of its site. */
-export function duringStall(stalls: readonly Stall[]): (one: DueRequest) => boolean {
+/** Returns a predicate that tests whether a request was waiting during a stall of its site. */
+export function duringStall(stalls: readonly Stall[]): (dueRequest: DueRequest) => boolean {
   const byOrigin = group(stalls, ({ request }) => originOf(request));
   return ({ request, dueAt, settledAt }) => {
     const own = byOrigin.get(originOf(request)) ?? [];

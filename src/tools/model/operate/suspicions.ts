@@ -52,7 +52,8 @@ export class Suspicions implements RunObserver {
       this.end(now, by, ({ suspect }) => suspect === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
-    // A forced takeover triggers an election timeout, which must not count as suspecting the old leader.
+    // Forget the old leader, so that the election timeout which a forced takeover triggers does not
+    // count as a suspicion.
     else if (kind === 'took-over') this.lastLeaderOf.delete(by);
   }
 
@@ -93,8 +94,8 @@ export class Suspicions implements RunObserver {
   }
 
   /**
-   * The start time of the fault that made replica `by` suspect replica `of`, even if that fault has ended. Null if the
-   * suspicion is unfounded.
+   * Returns the start time of the fault that made replica `by` suspect replica `of`, even if that
+   * fault has ended. Returns null if the suspicion is unfounded.
    */
   private faultStartOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
@@ -106,12 +107,15 @@ export class Suspicions implements RunObserver {
     if (own !== null || !this.lastLeaderOf.has(by)) return own;
     // The follower can still reach the leader that it suspects. Check whether a fault made that leader step down.
     const stepDown = this.all.findLast(
-      (one) => one.observer === of && one.suspect === null && one.since >= silentSince,
+      (suspicion) => suspicion.observer === of && suspicion.suspect === null && suspicion.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }
 
-  /** The time at which faults cut leader `by` off from a majority of voters. Null if they have not. */
+  /**
+   * Returns the time at which faults cut the leader `by` off from a majority of voters, or null if
+   * they have not.
+   */
   private majorityLostAt(by: Slot): Micros | null {
     const { protocol, state, id: self } = this.replicas()[by]!;
     const times = protocol.deciders(state!, '').groups.flatMap((voters) => {
@@ -132,10 +136,10 @@ export class Suspicions implements RunObserver {
     this.activeByObserver[observer]!.push(suspicion);
   }
 
-  private end(now: Micros, by: Slot, ends: (one: Suspicion) => boolean = () => true): void {
+  private end(now: Micros, by: Slot, ends: (suspicion: Suspicion) => boolean = () => true): void {
     this.lastLeaderOf.delete(by);
-    for (const one of this.activeByObserver[by]!)
-      if (ends(one)) one.until = Math.max(now, one.since);
+    for (const suspicion of this.activeByObserver[by]!)
+      if (ends(suspicion)) suspicion.until = Math.max(now, suspicion.since);
     this.activeByObserver[by] = this.activeByObserver[by]!.filter(({ until }) => until === null);
   }
 }

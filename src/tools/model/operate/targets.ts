@@ -68,7 +68,10 @@ export function meetsTarget(name: KpiName, value: number | null, all: Targets): 
   return KPIS[name] === 'share' ? value >= all[name] : value <= all[name];
 }
 
-/** The share of requests answered. Those that stalled, or still wait past their deadline, count against it. */
+/**
+ * Returns the share of requests that were answered. Requests that stalled, or are still waiting
+ * past their deadline, count as unanswered.
+ */
 export function answeredShareOf(
   counts: Readonly<Record<'requests' | 'unanswered' | 'stalled' | 'overdue', number>>,
 ): number | null {

@@ -1,4 +1,11 @@
-/** Finds why a request went unanswered, from network reachability and the fate of its messages. */
+/**
+ * Finds the reason why a request went unanswered, in two stages.
+ *
+ * `whyOutOfReach` checks whether a crash or a network fault separated the request from something
+ * that it needed: its replica, a quorum, the leader or another service. If not, `whyWithinReach`
+ * looks for other causes, such as overload, an election, a false suspicion or contention. In both
+ * stages the first reason that applies is returned, so the order of the checks matters.
+ */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { UnsentRequest } from '../../../engine/history/request-log.ts';
 import type { Slot } from '../../../engine/kernel/ports.ts';
@@ -39,8 +46,8 @@ function slotOf({ connectivity }: RunObservers, { service, replica }: Attempt): 
 }
 
 /**
- * Says whether replica `slot` is cut off from a quorum or from the leader in the network state `epoch`. Null if it is
- * cut off from neither.
+ * Returns whether replica `slot` is cut off from a quorum or from the leader in the network state
+ * `epoch`, or null if it is cut off from neither.
  */
 function lackOf(
   { simulation, connectivity }: RunObservers,
@@ -53,8 +60,8 @@ function lackOf(
   const reached = slots.filter((other) => connectivity.reaches(epoch, slot, other));
   const leaders = epoch.leaders.filter((leader) => slots.includes(leader));
   if (leaders.some((leader) => reached.includes(leader))) return null;
-  const idOf = (one: Slot): string =>
-    simulation.scenario.hosts[connectivity.world.slots[one]!.host]!.id;
+  const idOf = (replica: Slot): string =>
+    simulation.scenario.hosts[connectivity.world.slots[replica]!.host]!.id;
   const hosts = reached.map(idOf);
   const declared = simulation.abilities(name, key, hosts)?.[reached.indexOf(slot)];
   if (declared) return declared.read && (isRead || declared.write) ? null : 'no-quorum';
@@ -64,7 +71,10 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** Blames an unanswered request on a crash or network fault, e.g. an unreachable quorum. Null if none fits. */
+/**
+ * Returns the crash or network fault that explains an unanswered request, such as an unreachable
+ * quorum, or null if there is none.
+ */
 export function whyOutOfReach(watched: RunObservers, record: Attempt): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -79,7 +89,7 @@ export function whyOutOfReach(watched: RunObservers, record: Attempt): Unanswere
   )
     return 'replica-unreachable';
   const { messageFaults, calls } = evidence.forRequest(record.id);
-  const peersOf = (one: Slot): readonly Slot[] => services[slots[one]!.service]!.slots;
+  const peersOf = (replica: Slot): readonly Slot[] => services[slots[replica]!.service]!.slots;
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
@@ -98,7 +108,10 @@ export function whyOutOfReach(watched: RunObservers, record: Attempt): Unanswere
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
 }
 
-/** The same for one moment of a wait. The calls of operation `id` show which other services the request needs. */
+/**
+ * Like `whyOutOfReach`, but for a single moment during a request's wait. The calls that operation
+ * `id` made indicate which other services the request needs.
+ */
 export function whyOutOfReachAt(
   watched: RunObservers,
   request: AnyRequest,
@@ -117,7 +130,10 @@ export function whyOutOfReachAt(
   });
 }
 
-/** Why a request was never sent: what held up `blocking`, its client's previous operation, when it was due. */
+/**
+ * Returns why a request was never sent. The cause is whatever was delaying `blocking`, the same
+ * client's previous operation, when the request was due.
+ */
 export function whySkipped(
   watched: RunObservers,
   request: UnsentRequest,
@@ -135,7 +151,10 @@ const QUEUE_SHARE = 0.1;
 /** How long (µs) a lost message can still do harm, e.g. by stalling a connection or causing an election. */
 const AFTER_LOSS = 2_000_000;
 
-/** True if a replica that one of those `involved` could reach stood for election while the request was open. */
+/**
+ * Returns true if a replica that was reachable from one of the `involved` replicas ran for election
+ * while the request was pending.
+ */
 function hadElection(
   { connectivity, elections }: RunObservers,
   { invokedAt, finishedAt }: Attempt,
@@ -143,15 +162,18 @@ function hadElection(
 ): boolean {
   const { services, slots } = connectivity.world;
   const epochs = connectivity.during(invokedAt, finishedAt);
-  const near = involved.flatMap((one) =>
-    services[slots[one]!.service]!.slots.filter((peer) =>
-      epochs.some((epoch) => connectivity.reaches(epoch, one, peer)),
+  const near = involved.flatMap((replica) =>
+    services[slots[replica]!.service]!.slots.filter((peer) =>
+      epochs.some((epoch) => connectivity.reaches(epoch, replica, peer)),
     ),
   );
   return elections.wasHeld(near, invokedAt, finishedAt);
 }
 
-/** Why the services `leaderless` had no leader with a majority at some time during the request. */
+/**
+ * Returns why the services in `leaderless` had no leader with a majority at some time during the
+ * request.
+ */
 function whyLeaderless(
   watched: RunObservers,
   record: Attempt,
@@ -167,7 +189,7 @@ function whyLeaderless(
   return isStranded ? 'leader-without-majority' : 'no-leader';
 }
 
-/** Why a request went unanswered although everything that it needed was reachable. */
+/** Returns why a request went unanswered although everything that it needed was reachable. */
 export function whyWithinReach(watched: RunObservers, record: OperationRecord): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
@@ -177,14 +199,14 @@ export function whyWithinReach(watched: RunObservers, record: OperationRecord): 
   if (isLimit(record)) return 'limit';
   const slot = slotOf(watched, record);
   const involved = [slot, ...calls.map(([, callee]) => callee)];
-  const services = [...new Set(involved.map((one) => connectivity.world.slots[one]!.service))];
-  const befell = (messageFault: MessageFault, since = from): boolean =>
+  const services = [...new Set(involved.map((replica) => connectivity.world.slots[replica]!.service))];
+  const hadFault = (messageFault: MessageFault, since = from): boolean =>
     services.some((service) => evidence.hadMessageFault(service, messageFault, since, to));
   const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
   const epochs = connectivity.during(from, to);
   const isLeaderless = (service: number): boolean => {
     const { slots } = connectivity.world.services[service]!;
-    const elects = slots.some((one) => (simulation.facts(one)?.role ?? 'member') !== 'member');
+    const elects = slots.some((replica) => (simulation.facts(replica)?.role ?? 'member') !== 'member');
     return (
       elects && epochs.some(({ leaders }) => !leaders.some((leader) => slots.includes(leader)))
     );
@@ -195,15 +217,16 @@ export function whyWithinReach(watched: RunObservers, record: OperationRecord): 
   const isWhole = epochs.every((epoch) =>
     epoch.isLiveByReplica.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if dropped messages (of kind `messageFault`) can explain the failure: some were dropped during or just before the
-  // request. The lack of a leader while a replica was unreachable takes precedence as the cause.
+  // Returns true if messages with this fault can explain the failure, because some were dropped
+  // during or just before the request. If there was no leader while a replica was unreachable, the
+  // missing leader takes precedence as the cause.
   const dropped = (messageFault: MessageFault): boolean =>
-    befell(messageFault, from - AFTER_LOSS) && (isWhole || leaderless.length === 0);
+    hadFault(messageFault, from - AFTER_LOSS) && (isWhole || leaderless.length === 0);
   if (dropped('full')) return 'queue-full';
   if (why === 'timed-out' && ticks.some(isQueued)) return 'queue-long';
   if (dropped('lost')) return 'messages-lost';
   if (leaderless.length > 0) return whyLeaderless(watched, record, involved, leaderless);
-  if (why === 'timed-out' && befell('rerouted')) return 'messages-lost';
+  if (why === 'timed-out' && hadFault('rerouted')) return 'messages-lost';
   const suspectsWrongly = suspicions.all.some(
     ({ observer, suspect, since, until }) =>
       observer === slot &&

@@ -1,4 +1,7 @@
-/** Derives the results of the failure tests and the readiness checklist from the runs' incident reports. */
+/**
+ * Derives the results of the standard failure tests (the "battery") and of the readiness checklist
+ * from the runs' incident reports.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import type { FailureOutcome, SurvivalTable } from '../survival/table.ts';
 import type { Incident } from './incident.ts';
@@ -35,7 +38,11 @@ export interface BatteryPlan {
   readonly deadline: Micros;
 }
 
-/** Safety verdicts, worst first. `untested`: the fault does not apply, or the run could not have failed. */
+/**
+ * The safety verdicts, worst first. `broken` means that a guarantee was violated, and
+ * `not-promised` that there were anomalies which the settings allow. `untested` means that the
+ * fault does not apply, or that the run could not have shown an anomaly.
+ */
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
 
@@ -44,10 +51,11 @@ export interface BatteryRun extends BatteryCase {
   readonly verdict: BatteryVerdict;
 }
 
-/** Why a run could not have shown an anomaly. Null if it could. */
+/** Returns why a run could not have shown an anomaly, or null if it could have. */
 export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrains }: Incident) {
   const { askedHosts, hasConfirmedWrite, isChecked } = coverage;
-  // A restart tests the writes before it, so it needs no request while the hosts are down.
+  // The restart test checks the writes made before it, so it needs no requests while the hosts are
+  // down.
   if (askedHosts.length === 0 && test !== 'restart') return 'no-requests';
   if (!hasConfirmedWrite) return 'no-writes';
   if (!isChecked) return 'no-checker';
@@ -56,17 +64,20 @@ export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrain
   return split.minorityHosts.some((host) => askedHosts.includes(host)) ? null : 'idle-minority';
 }
 
-function verdictOf(one: BatteryCase, incident: Incident): BatteryVerdict {
+function verdictOf(testCase: BatteryCase, incident: Incident): BatteryVerdict {
   const { violatedGuarantees, inconsistent, violatedInvariants } = incident;
   if (violatedGuarantees.length > 0) return 'broken';
   if (inconsistent > 0 || violatedInvariants.length > 0) return 'not-promised';
-  return whyUntested(one, incident) ? 'untested' : 'kept';
+  return whyUntested(testCase, incident) ? 'untested' : 'kept';
 }
 
 const AVAILABILITY_VERDICTS = ['missed', 'met', 'untested'] as const;
 export type AvailabilityVerdict = (typeof AVAILABILITY_VERDICTS)[number];
 
-/** Availability without the clients of a crashed replica, whom no system could have answered. */
+/**
+ * Returns the availability without the requests to crashed replicas, which no system could have
+ * answered.
+ */
 export function liveShareOf(incident: Incident): number | null {
   const { requests, unanswered, outcomes } = incident;
   const { down } = outcomes.wholeRun;
@@ -89,9 +100,9 @@ export const batteryRunsOf = (
   { cases }: BatteryPlan,
   incidents: readonly (Incident | null | undefined)[],
 ): BatteryRun[] =>
-  cases.flatMap((one, at) => {
+  cases.flatMap((testCase, at) => {
     const incident = incidents[at];
-    return incident ? [{ ...one, incident, verdict: verdictOf(one, incident) }] : [];
+    return incident ? [{ ...testCase, incident, verdict: verdictOf(testCase, incident) }] : [];
   });
 
 function worstVerdictsOf(runs: readonly BatteryRun[], targets: Targets) {
@@ -102,6 +113,7 @@ function worstVerdictsOf(runs: readonly BatteryRun[], targets: Targets) {
   return { verdict: worst ?? 'untested', availability: availability ?? 'untested' };
 }
 
+/** Groups the runs by failure test, and gives each test the worst verdicts of its runs. */
 export const testsOf = (all: readonly BatteryRun[], targets: Targets) =>
   BATTERY_TESTS.map((name) => {
     const runs = all.filter(
@@ -110,13 +122,17 @@ export const testsOf = (all: readonly BatteryRun[], targets: Targets) =>
     return { name, ...worstVerdictsOf(runs, targets), runs };
   });
 
-/** The run that the headline must name: one that broke a guarantee, or else the one that lost most confirmed writes. */
+/**
+ * Returns the run that the report's headline names: the first run that violated a guarantee, or
+ * else the run that lost the most confirmed writes.
+ */
 export const mostHarmfulOf = (all: readonly BatteryRun[]): BatteryRun | undefined =>
   all.find(({ verdict }) => verdict === 'broken') ??
   all
     .filter(({ incident }) => incident.kpis.lostWrites)
     .sort((a, b) => b.incident.kpis.lostWrites! - a.incident.kpis.lostWrites!)[0];
 
+/** The checklist questions that simulated runs answer. */
 export const ASKED_OF_RUNS = [
   'choice',
   'consensus',
@@ -129,23 +145,30 @@ export const ASKED_OF_RUNS = [
   'site-loss',
 ] as const;
 
-/** True for the questions that a broken guarantee answers with no. The others are about time and availability. */
+/**
+ * Returns true for the checklist questions whose answer is "no" if a guarantee was violated. The
+ * other questions are about time and availability.
+ */
 export const isAboutSafety = (name: ChecklistAnswer['name']): boolean =>
   name === 'conflicts' || name === 'recovery' || name === 'safety';
 
+/** The checklist questions that no simulation can answer, and that the user's team must answer. */
 export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'budget'] as const;
 
 export interface ChecklistAnswer {
   readonly name: (typeof ASKED_OF_RUNS)[number];
   readonly answer: 'yes' | 'no' | 'unknown';
-  /** The fault test that this answer is based on. If several apply, the one with the worst result. */
+  /**
+   * The run on which this answer is based. If several runs apply, it is the run with the worst
+   * result.
+   */
   readonly run: BatteryRun | null;
   /** The value measured for this checklist item, to compare with `limit`. */
   readonly value: number | null;
   readonly limit: number;
 }
 
-/** The site with the lowest availability, if any had requests. */
+/** Returns the site with the lowest availability, or undefined if no site had requests. */
 export const worstSiteOf = ({ sites }: Incident) =>
   sites
     .map((site) => ({
@@ -154,21 +177,24 @@ export const worstSiteOf = ({ sites }: Incident) =>
     }))
     .sort((a, b) => a.share - b.share)[0];
 
-/** The table answers this question. The run only shows its worst site with the scenario's own traffic. */
+/**
+ * Answers the checklist question about losing a site, from the table of survived failures. The
+ * attached run only illustrates the worst site's loss with the scenario's own traffic.
+ */
 function siteLossAnswerOf(
   table: SurvivalTable,
   runs: readonly BatteryRun[],
   limit: Micros,
 ): ChecklistAnswer {
   const row = table.find(({ family }) => family === 'site');
-  const outageOf = (one: FailureOutcome): number =>
-    one.writing === 'continues' ? one.resumesAfter : Number.MAX_VALUE;
+  const outageOf = (outcome: FailureOutcome): number =>
+    outcome.writing === 'continues' ? outcome.resumesAfter : Number.MAX_VALUE;
   const [worst] = (row?.outcomes ?? [])
     .filter(({ failure }) => failure.kind === 'lost')
     .sort((a, b) => outageOf(b) - outageOf(a));
   const answer =
     worst && outageOf(worst) > limit ? 'no' : worst && row!.coversAllData ? 'yes' : 'unknown';
-  const run = runs.find((one) => one.failureTargets[0] === worst?.failure.sites[0]) ?? null;
+  const run = runs.find((candidate) => candidate.failureTargets[0] === worst?.failure.sites[0]) ?? null;
   const value = worst?.writing === 'continues' ? worst.resumesAfter : null;
   return { name: 'site-loss', answer, run, value, limit };
 }
@@ -206,7 +232,8 @@ export function checklistOf(
     kpis.timeToConverge === null ? null : lost;
   const isolated = of('isolation').filter(hasRequests);
   const partitions = of('split-brain', 'isolation', 'partial-partition', 'one-way');
-  // A partition of hosts that never talk to each other harms nobody, and there is nothing to notice.
+  // Leave out partitions that had no effect, such as between hosts that never communicate, because
+  // there is nothing to detect.
   const noticeable = partitions.filter(
     ({ test, incident: { unansweredOrInconsistent, kpis } }) =>
       test === 'split-brain' ||
@@ -219,26 +246,26 @@ export function checklistOf(
   );
   const twice = of('load').filter(({ failureTargets }) => failureTargets[0] === '2');
   return [
-    ask('choice', isolated, (one) => worstSiteOf(one)?.share, targets.availability, -1),
-    ask('consensus', of('leader-crash'), (one) => one.longestLeaderless, plan.deadline),
+    ask('choice', isolated, (incident) => worstSiteOf(incident)?.share, targets.availability, -1),
+    ask('consensus', of('leader-crash'), (incident) => incident.longestLeaderless, plan.deadline),
     ask(
       'quorum',
       atNormalLoad.filter(hasRequests),
-      (one) => one.longestAvoidableOutage,
+      (incident) => incident.longestAvoidableOutage,
       targets.longestOutage,
     ),
     ask('detection', noticeable, ({ kpis }) => kpis.timeToDetect, targets.timeToDetect),
     ask(
       'conflicts',
       partitions.filter(hasRequests).filter(hasWrites),
-      (one) => onceConverged(one, one.kpis.lostWrites),
+      (incident) => onceConverged(incident, incident.kpis.lostWrites),
       targets.lostWrites,
     ),
     ask('capacity', twice.filter(hasRequests), answeredShareOf, targets.availability, -1),
     ask(
       'recovery',
       of('restart').filter(hasWrites),
-      (one) => onceConverged(one, one.lostInCrashes),
+      (incident) => onceConverged(incident, incident.lostInCrashes),
       0,
     ),
     ask(

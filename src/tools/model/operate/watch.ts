@@ -25,7 +25,10 @@ import { whyOutOfReach, whySkipped } from './unanswered.ts';
 export interface TickSample {
   /** The greatest replication lag, as of the last whole second. */
   readonly replicationLag: Micros;
-  /** By service: the longest wait that a new message would have in any of its hosts' queues. */
+  /**
+   * For each service, the longest time that a new message would wait in the queue of any of its
+   * hosts.
+   */
   readonly queueDelayByService: readonly Micros[];
   readonly isSlowed: boolean;
 }
@@ -52,7 +55,7 @@ export class Watch {
   private readonly latestOperation = new Map<ClientId, OperationId>();
   private operationsSeen = 0;
 
-  /** `end` overrides the scenario's duration. */
+  /** Starts simulating `run`. If `end` is given, it overrides the scenario's duration. */
   constructor(run: Run, end?: Micros) {
     this.simulation = createSimulation(run, {
       chronicle: false,
@@ -95,7 +98,10 @@ export class Watch {
     return this;
   }
 
-  /** Records why each newly finished request went unanswered. This cannot wait, as quorum sizes may change later. */
+  /**
+   * Records why each newly finished request went unanswered. This must happen promptly, because
+   * quorum sizes may change later in the run.
+   */
   private recordUnansweredCauses(): void {
     const { simulation } = this;
     const { operations } = simulation;

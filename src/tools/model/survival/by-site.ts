@@ -1,4 +1,7 @@
-/** Reads the table of failures by site: what stops each site's writes, and how slow a leader can make them. */
+/**
+ * Queries the table of survived failures for a single site: which failures stop its writes, and
+ * which placement of the leader makes them slowest.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import type { Failure, FailureFamily, SurvivalTable } from './table.ts';
 
@@ -8,7 +11,10 @@ export interface SiteStop {
   readonly dependsOnLeader: boolean;
 }
 
-/** The failures under which `site` does not write in time, excused or not. Its own loss is not among them. */
+/**
+ * Returns the failures under which `site` cannot write in time, including those that the table
+ * tolerates because the site is in a minority. Failures of the whole site itself are left out.
+ */
 export const stopsOf = (table: SurvivalTable, site: string): SiteStop[] =>
   table.flatMap(({ family, outcomes }) =>
     outcomes.flatMap(({ failure, stoppedSites, stoppedUnderSomeLeaders }) => {
@@ -20,11 +26,14 @@ export const stopsOf = (table: SurvivalTable, site: string): SiteStop[] =>
     }),
   );
 
-/** Null if there is no leader, or only one site can have it. */
+/**
+ * Returns the leader's site under which writes from `site` are slowest, with that latency. Returns
+ * null if the protocol has no leader, or if only one site can lead.
+ */
 export const worstLeaderFor = (
   table: SurvivalTable,
   site: string,
 ): { readonly leader: string; readonly latency: Micros } | null =>
   table
-    .flatMap(({ writesByLeader }) => writesByLeader.filter((one) => one.site === site))
+    .flatMap(({ writesByLeader }) => writesByLeader.filter((write) => write.site === site))
     .sort((a, b) => b.latency - a.latency || 0)[0] ?? null;

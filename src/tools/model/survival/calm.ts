@@ -15,12 +15,16 @@ import type {
   Setting,
 } from '../../../engine/scenario/types.ts';
 
+/** A valid run together with its resolved scenario. */
 export interface Calm {
   readonly run: Run;
   readonly scenario: Scenario;
 }
 
-/** Applies `settings` to the run and resolves its scenario. Null if they make the run invalid. */
+/**
+ * Applies `settings` to the run and resolves its scenario. Returns null if they make the run
+ * invalid.
+ */
 export function resolvedWith(run: Run, settings: readonly Setting[]): Calm | null {
   const others = run.settings.filter(({ path }) =>
     settings.every((setting) => setting.path !== path),
@@ -36,10 +40,14 @@ export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
   return resolvedWith({ ...run, scenario: { ...scenario, ...fields } }, []);
 }
 
+/**
+ * The most timeline entries that are disabled through settings. With more, the scenario is
+ * rewritten instead.
+ */
 const OFF_MAX = 32;
 
 /** Returns the run without some of its interventions and timeline entries; null if the rest is invalid without them. */
-export function withoutEvents(given: Run, isDropped: (one: Intervention) => boolean): Calm | null {
+export function withoutEvents(given: Run, isDropped: (intervention: Intervention) => boolean): Calm | null {
   const run = {
     ...given,
     interventions: given.interventions.filter((intervention) => !isDropped(intervention)),
@@ -47,13 +55,13 @@ export function withoutEvents(given: Run, isDropped: (one: Intervention) => bool
   const written = writtenScenario(run);
   if (!written.ok) throw new Error(`${written.problem.path}: ${written.problem.kind}`);
   const { timeline } = written.value;
-  const off = timeline.flatMap((one, at) =>
-    !isDropped(one) || one.off ? [] : [{ path: `timeline.${one.id ?? at}.off`, value: true }],
+  const off = timeline.flatMap((event, at) =>
+    !isDropped(event) || event.off ? [] : [{ path: `timeline.${event.id ?? at}.off`, value: true }],
   );
   // Prefer overriding a few settings to rewriting the scenario, because that keeps the share link short.
   const overridden = off.length <= OFF_MAX && resolvedWith(run, off);
   if (overridden) return overridden;
-  const disabled = timeline.map((one) => (isDropped(one) ? { ...one, off: true } : one));
+  const disabled = timeline.map((event) => (isDropped(event) ? { ...event, off: true } : event));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
   return withFields({ ...run, settings }, { timeline: disabled });
 }
@@ -62,7 +70,10 @@ export function withoutEvents(given: Run, isDropped: (one: Intervention) => bool
 export const calmOf = (run: Run): Calm =>
   withoutEvents({ ...run, interventions: [] }, ({ kind }) => kind !== 'invoke')!;
 
-/** The manual clients ("phones"): those without a workload, which send requests only when instructed. */
+/**
+ * Returns the manual clients ("phones"): the clients without a workload, which send requests only
+ * when instructed.
+ */
 export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>
   clients.filter(({ key, workload, follows }) => key !== undefined && !workload && !follows);
 
@@ -96,11 +107,14 @@ export function phoneRequestOf(
       client,
       request: { kind: 'change', key, change },
     }))
-    .find((one) => refusedBy(scenario, one) === null);
+    .find((intervention) => refusedBy(scenario, intervention) === null);
   return write ?? { kind: 'invoke', at, client, request: { kind: 'check', key } };
 }
 
-/** The earliest time for generated faults: 1 s before the first client workload starts, rounded down to a second. */
+/**
+ * Returns the earliest time for generated faults: 1 s before the first client workload starts,
+ * rounded down to a second.
+ */
 export function trafficStartOf({ clients, duration }: Scenario): Micros {
   const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
   const first = Math.min(...starts);

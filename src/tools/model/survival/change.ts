@@ -1,4 +1,8 @@
-/** Searches for the smallest change with which a scenario survives what it misses. Only a measured cure is proposed. */
+/**
+ * Searches for the smallest change to a scenario that lets it survive a kind of failure that it
+ * currently does not. Candidates are tried from least to most disruptive, and a change is proposed
+ * only if simulation confirms that it works.
+ */
 import { saferSettingsOf, withoutTakeovers } from './safer-settings.ts';
 import { resolvedWith } from './calm.ts';
 import { resolveScenario, writtenScenario } from '../../../engine/run/resolve.ts';
@@ -21,11 +25,17 @@ import type { FailureFamily, SurvivalSubject, SurvivalTable } from './table.ts';
 interface Candidate {
   readonly run: Run;
   readonly settings: readonly Setting[];
-  /** The learners that get a vote. Set, even if empty, whenever the voters change. */
+  /**
+   * The learners (non-voting replicas) that become voters. The list is present, even if empty,
+   * whenever the set of voters changes.
+   */
   readonly promoted?: readonly string[];
-  /** The sites that had no machine. Set whenever the voters change. */
+  /**
+   * The sites that had no machine before the change. The list is present whenever the set of voters
+   * changes.
+   */
   readonly emptySites?: readonly string[];
-  /** The ends of each added cable. */
+  /** The two sites that each added cable connects. */
   readonly cables?: readonly (readonly string[])[];
 }
 
@@ -33,10 +43,16 @@ export interface ScenarioChange extends Candidate {
   readonly table: SurvivalTable;
 }
 
-/** The safeguards that keep writes going or keep them safe, and that etcd's and Cassandra's operators can switch. */
+/**
+ * The safeguards that keep writes available or safe, and that an operator of etcd or Cassandra can
+ * really switch on.
+ */
 const FOR_WRITES = ['preVote', 'checkQuorum', 'syncBeforeAck', 'hintedHandoff'] as const;
 
-/** Settings first, then machines and cables, and only then another consistency level, which every request pays for. */
+/**
+ * Returns the changes to try, in order: settings, then machines and cables, and last a stronger
+ * consistency level, because that slows down every request.
+ */
 function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candidate[] {
   const setting = (settings: readonly Setting[]): Candidate[] => {
     const changed = settings.length > 0 && resolvedWith(run, settings);
@@ -50,19 +66,20 @@ function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candid
     )
     .flatMap(([id, { write }]) => {
       const value = String(write).endsWith('SERIAL') ? 'SERIAL' : 'QUORUM';
-      return ['read', 'write'].map((one) => ({ path: `services.${id}.${one}`, value }));
+      return ['read', 'write'].map((field) => ({ path: `services.${id}.${field}`, value }));
     });
   const rulesOff = (withoutTakeovers(run, scenario)?.settings ?? []).filter(
-    (one) => one.path.includes('.policy.') && !run.settings.includes(one),
+    (override) => override.path.includes('.policy.') && !run.settings.includes(override),
   );
   const layoutsOf = ({ run: base, settings }: Candidate): Candidate[] => {
     const written = writtenScenario(base);
     if (!written.ok) return [];
     const [near, tolerant] = [true, false].map((is) => withTolerantLayout(written.value, goal, is));
     const cabled = withMoreCables(tolerant?.scenario ?? written.value);
-    return [near ?? [], tolerant ?? [], cabled].flat().flatMap((one) => {
-      const { scenario: next, ...change } = { ...tolerant, ...one };
-      // Named cuts and scripted faults list machines and cables, and so no longer fit.
+    return [near ?? [], tolerant ?? [], cabled].flat().flatMap((layout) => {
+      const { scenario: next, ...change } = { ...tolerant, ...layout };
+      // Drop the predefined cuts and scripted faults, because they refer to machines and cables of
+      // the old layout.
       const bare = {
         ...next,
         cuts: [],
@@ -75,10 +92,14 @@ function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candid
   return [
     ...[...saferSettingsOf(scenario, FOR_WRITES), rulesOff].flatMap(setting),
     ...layoutsOf({ run, settings: [] }),
-    ...setting(quorums).flatMap((one) => [one, ...layoutsOf(one)]),
+    ...setting(quorums).flatMap((candidate) => [candidate, ...layoutsOf(candidate)]),
   ];
 }
 
+/**
+ * Returns the first change that fixes the most important miss in `table`, or null if nothing is
+ * missed or no change helps.
+ */
 export function findChange({
   table: before,
   ...subject
@@ -100,7 +121,9 @@ export function findChange({
     const table = FAILURE_FAMILIES.map((family) =>
       family === missed.family ? cured : measure(family),
     );
-    // Spreading the voters must make writes depend on links. Any other change may cost a row only to meet the goal.
+    // Accept a change that fails a previously survived kind of failure only if it is needed to meet
+    // the goal. Changes of voters are exempt, because spreading voters over sites always makes
+    // writes depend on the links.
     const spoils = !candidate.promoted && gainsOver(before, table).length > 0;
     const isNeeded = goalStatusOf(before, subject.goal) === 'missed';
     if ((isNeeded || !spoils) && isCureOf(before, table, subject.goal))

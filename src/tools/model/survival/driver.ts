@@ -1,4 +1,12 @@
-/** Sends the probes' writes, and fails over as a database driver does. All that it does is recorded as interventions. */
+/**
+ * Drives the probes: test clients that write continuously to find out whether a layout survives a
+ * failure. Like a database driver, a probe fails over to another machine when its write goes
+ * unanswered.
+ *
+ * Ordinary simulated clients never react to replies, so the driver works from outside the
+ * simulation. It records every request and failover in `script`, from which the run can be replayed
+ * without it.
+ */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import { ordinalOf } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -9,23 +17,33 @@ import type { Probe } from './probes.ts';
 import { reachUnder } from './reach.ts';
 import type { Reach } from './reach.ts';
 
-/** A probe writes steadily once this many writes in a row were confirmed. */
+/** A probe counts as writing steadily once this many consecutive writes were confirmed. */
 const STREAK = 2;
 
-/** True if the probe's key is full or its wallet empty. The system answered, but the write tested less than it should. */
+/**
+ * Returns true if a write was declined because the probe's key is full or its wallet is empty. The
+ * system did answer, but the write was not a full test.
+ */
 export const isExhausted = ({ why }: OperationRecord): boolean =>
   why === 'size-limit' || why === 'insufficient';
 
-export const wentThrough = (one: OperationRecord): boolean =>
-  one.outcome === 'ok' || isExhausted(one);
+/**
+ * Returns true if the system processed the write, even if it then declined it for lack of space or
+ * money.
+ */
+export const wentThrough = (write: OperationRecord): boolean =>
+  write.outcome === 'ok' || isExhausted(write);
 
 export class ProbeDriver {
   readonly simulation: Simulation;
   readonly script: Intervention[];
-  /** The probes that are sending. */
+  /** The probes that are currently sending writes. */
   probes: readonly Probe[];
   reach: Reach;
-  /** True if a partial partition lies between them. A `block` acts only between machines, so the driver drops such requests. */
+  /**
+   * Returns true if a partial partition separates the probe from the host. A `block` intervention
+   * acts only between machines, so the driver itself drops such requests.
+   */
   isApart?: ((probe: Probe, host: string) => boolean) | undefined;
   readonly interval: Micros;
   private readonly movedTo = new Map<Probe, string>();
@@ -45,7 +63,10 @@ export class ProbeDriver {
     this.indexes = new Map(simulation.scenario.clients.map(({ id }, index) => [id, index]));
   }
 
-  /** Only before any fault. */
+  /**
+   * Returns an independent copy of the driver and its simulation. Call this only before any fault,
+   * because reachability and failovers are not copied.
+   */
   branch(): ProbeDriver {
     return new ProbeDriver(this.simulation.clone(), this.probes, this.interval, this.script);
   }
@@ -65,15 +86,21 @@ export class ProbeDriver {
     return this.movedTo.get(probe) ?? probe.client.host;
   }
 
-  /** True if the probe's latest writes since `since` were confirmed, and none has failed for `quiet`. */
+  /**
+   * Returns true if the probe's latest writes after `since` were confirmed, and no write has failed
+   * within the last `quiet` microseconds.
+   */
   isSteady(probe: Probe, since: Micros, quiet: Micros = 0): boolean {
-    const ended = this.writesOf(probe).filter((one) => one.invokedAt >= since && one.outcome);
-    const failed = ended.findLastIndex((one) => !wentThrough(one));
+    const ended = this.writesOf(probe).filter((write) => write.invokedAt >= since && write.outcome);
+    const failed = ended.findLastIndex((write) => !wentThrough(write));
     const isQuiet = failed < 0 || ended[failed]!.finishedAt <= this.simulation.now - quiet;
     return isQuiet && ended.length - failed > STREAK;
   }
 
-  /** Writes until `earliest`, and on until every probe `isDone`, but not past `latest`. */
+  /**
+   * Sends writes until `earliest`, and then continues until `isDone` is true for every probe, but
+   * not beyond `latest`.
+   */
   write(earliest: Micros, latest = earliest, isDone: (probe: Probe) => boolean = () => true): void {
     const { simulation } = this;
     while (simulation.now < earliest || (simulation.now < latest && !this.probes.every(isDone))) {
@@ -82,18 +109,21 @@ export class ProbeDriver {
     }
   }
 
-  /** The longest time that a probe's latest confirmed write took. */
+  /** Returns the longest latency among the probes' latest confirmed writes. */
   slowestWrite(): Micros {
     const latest = this.probes.flatMap((probe) => this.writesOf(probe).findLast(wentThrough) ?? []);
-    return Math.max(0, ...latest.map((one) => one.finishedAt - one.invokedAt));
+    return Math.max(0, ...latest.map((write) => write.finishedAt - write.invokedAt));
   }
 
-  /** Sends nothing until the writes under way have had time to end. */
+  /** Advances the simulation without new writes, long enough for the pending writes to finish. */
   rest(): void {
     this.simulation.runUntil(this.simulation.now + 2 * this.slowestWrite());
   }
 
-  /** Stops at the instant at which the probe's next write ends: the worst moment to lose its replicas. */
+  /**
+   * Sends a write and advances to the instant at which the probe gets the reply. That is the worst
+   * moment to lose its replicas, because the write is confirmed but least replicated.
+   */
   stopAtAnswer(probe: Probe): void {
     const { simulation } = this;
     this.send();
@@ -106,13 +136,16 @@ export class ProbeDriver {
     const { operations } = this.simulation;
     const index = this.indexes.get(client.id)!;
     for (let at = operations.length - 1; at >= 0; at--) {
-      const one = operations.at(at)!;
-      if (one.client === index && one.op.f !== 'read') return one;
+      const operation = operations.at(at)!;
+      if (operation.client === index && operation.op.f !== 'read') return operation;
     }
     return undefined;
   }
 
-  /** The machines that it reaches. A remote probe also leaves one that has lost a leader which others still have. */
+  /**
+   * Returns the machines that the probe can reach. A probe whose site has no replicas prefers the
+   * machines that are in contact with the leader.
+   */
   private usableBy(probe: Probe): string[] {
     const { simulation, reach } = this;
     const { site, service } = probe.client;
@@ -124,7 +157,10 @@ export class ProbeDriver {
     return led.length > 0 ? led : live;
   }
 
-  /** Each idle probe sends a new write. It learns that its machine is gone only from a write that went unanswered. */
+  /**
+   * Sends a new write from each idle probe. A probe fails over only after a write went unanswered,
+   * because that is how a real client learns that its machine is gone.
+   */
   private send(): void {
     const at = this.simulation.now + 1;
     const requests = this.probes.flatMap((probe): Intervention[] => {
@@ -140,7 +176,7 @@ export class ProbeDriver {
       return [{ kind: 'move', at, client, host }, request];
     });
     this.apply(requests);
-    for (const probe of this.probes.filter((one) => this.isApart?.(one, this.coordinatorOf(one)))) {
+    for (const probe of this.probes.filter((candidate) => this.isApart?.(candidate, this.coordinatorOf(candidate)))) {
       const last = this.simulation.operations.ofClient(this.indexes.get(probe.client.id)!).at(-1);
       if (last?.invokedAt !== at) continue;
       const serves = { client: probe.client.id, operation: ordinalOf(last.id) };

@@ -1,11 +1,18 @@
-/** Derives every failure of a family from the layout. */
+/**
+ * Lists the concrete failures of each family (a kind of failure, such as the loss of any one
+ * machine or site) for a layout, and turns each failure into interventions.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import { apart, cutOff, domainsIn } from '../../../engine/scenario/failures.ts';
 import type { FailureDomain } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import type { Failure, FailureFamily } from './table.ts';
 
-/** Each cable between sites. None in a plain mesh of sites with machines, where a pair that loses contact fares worse. */
+/**
+ * Returns a failure for each cable between sites. Returns none if the sites form a full mesh and
+ * all have machines, because a pair of sites losing contact is then the worse case and is tested
+ * anyway.
+ */
 function cablesOf(scenario: Scenario): Failure[] {
   const domains = domainsIn(scenario);
   const cables = scenario.fibres.flatMap(({ id: fibre, a, b }): Failure[] => {
@@ -19,7 +26,10 @@ function cablesOf(scenario: Scenario): Failure[] {
   return isMesh && domains.every(({ hosts }) => hosts.length > 0) ? [] : cables;
 }
 
-/** For a site without machines these are all the same. */
+/**
+ * The ways in which a site can fail. They are equivalent for a site without machines, so only the
+ * first is used there.
+ */
 const SITE_FAILURES = ['lost', 'cut-off', 'cut-off-and-lost'] as const;
 
 export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[] {
@@ -40,23 +50,32 @@ export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[]
     if (family === 'link')
       return places.slice(nth + 1).flatMap((other): Failure[] => {
         const both = { kind: 'apart', sites: [id, other.id] } as const;
-        // A client gets no answer whichever direction is broken.
+        // Skip the one-way failures if an end has only clients, because a client gets no answer
+        // whichever direction is broken.
         if (!hosts[0] || !other.hosts[0]) return hosts[0] || other.hosts[0] ? [both] : [];
         return [both, { ...both, kind: 'one-way' }, { kind: 'one-way', sites: [other.id, id] }];
       });
     const others = places.toSpliced(nth, 1).flatMap((other) => other.hosts);
-    // Where one site has every replica, its loss is the worst that this family holds.
+    // If this site has every replica, there is no further machine to crash, so its loss alone is
+    // the worst case.
     if (others.length === 0 && places.length > 1) return [{ kind: 'lost', sites }];
     return others.map((machine) => ({ kind: 'lost-and-crashed', sites, machine }));
   });
   return family === 'link' ? [...ofSites, ...cablesOf(scenario)] : ofSites;
 }
 
-/** A run's cost grows with its replicas, so a family is run whole up to this many failures times replicas. */
+/**
+ * The limit on failures times replicas up to which every failure of a family is simulated. Replicas
+ * are included because the cost of a run grows with them.
+ */
 const WORK_MAX = 2000;
 const SAMPLE_MAX = 40;
 
-/** Single machines and sites are never sampled. A sample is spread over the list by the golden ratio, which has no period. */
+/**
+ * Returns the failures to simulate: all of them, or a sample if there are too many. Failures of
+ * single machines and sites are never sampled. The sample is spread over the list by the golden
+ * ratio, so that it cannot line up with a repeating pattern in the list.
+ */
 export function sampleOf(
   { services }: Scenario,
   family: FailureFamily,
@@ -75,12 +94,12 @@ export function sampleOf(
 
 export const destroysSite = ({ kind }: Failure): boolean => kind.includes('lost');
 
-/** The interventions that begin a failure at `at`. */
+/** Returns the interventions that start a failure at the time `at`. */
 export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Intervention[] {
   const { kind, sites, machine, fibre } = failure;
   if (fibre) return [{ kind: 'cut', at, fibres: [fibre] }];
   const places = domainsIn(scenario);
-  const [place, other] = sites.map((id) => places.find((one) => one.id === id)) as [
+  const [place, other] = sites.map((id) => places.find((candidate) => candidate.id === id)) as [
     FailureDomain,
     FailureDomain,
   ];
@@ -97,7 +116,8 @@ export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Inte
     );
   const cut = cutOff(scenario, [place], span).slice(0, 1);
   if (kind === 'cut-off') return cut;
-  // A message that has passed the cut would still arrive. The worst case is that none does.
+  // Also block the site's hosts, because messages that have already passed the cut would still
+  // arrive. In the worst case none of them does.
   const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
   const dropped =
     rest.hosts.length * place.hosts.length > 0 ? apart(place, rest, span).slice(0, 1) : [];

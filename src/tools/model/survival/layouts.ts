@@ -1,4 +1,7 @@
-/** Counts replicas to find the nearest layout that could survive more. Only its measured table makes it a cure. */
+/**
+ * Uses quorum arithmetic to find the smallest change in the number of replicas per site that could
+ * survive more failures. The result is only a candidate, which callers must confirm by simulation.
+ */
 import { sum } from 'd3-array';
 import { majorityOf } from '../../../engine/quorum.ts';
 import { familiesOfGoal, gainsOver, goalStatusOf, passCountOf } from './table.ts';
@@ -6,20 +9,26 @@ import type { FailureFamily, SurvivalTable } from './table.ts';
 
 export interface LayoutSite {
   readonly voters: number;
-  /** True if clients send it their requests. */
+  /** True if clients send their requests to this site. */
   readonly serves: boolean;
-  /** To each other site with replicas. */
+  /** The distance to each other site with replicas. */
   readonly distances: readonly number[];
 }
 
-/** A named level or a number of replicas. Any other name, such as a protocol's, means a majority. */
+/**
+ * A consistency level's name or a number of replicas. Any other name, such as a protocol's, means a
+ * majority.
+ */
 type Level = string | number;
 type Sizes = readonly number[];
 
 const VOTERS_MAX = 9;
 const isLocal = (level: Level): boolean => String(level).startsWith('LOCAL_');
 
-/** The fewest of `all` replicas that one site needs to confirm a write alone. */
+/**
+ * Returns the number of replicas, out of `all`, that a single site must have to confirm a write
+ * alone.
+ */
 export function replicasNeededBy(level: Level, all: number): number {
   if (typeof level === 'number') return level;
   return (
@@ -28,7 +37,10 @@ export function replicasNeededBy(level: Level, all: number): number {
   );
 }
 
-/** True if a quorum outlives every failure of `family`. A broken link counts as losing one of its ends. */
+/**
+ * Returns true if a quorum remains after every failure of `family`. A broken link counts as losing
+ * one of its two sites.
+ */
 function keepsQuorum(sizes: Sizes, serving: Sizes, level: Level, family: FailureFamily): boolean {
   const hasQuorum = (lost: number, crashed: number): boolean => {
     const live = sizes.map((size, i) => (i === lost ? 0 : size - Number(i === crashed)));
@@ -43,7 +55,10 @@ function keepsQuorum(sizes: Sizes, serving: Sizes, level: Level, family: Failure
   );
 }
 
-/** Moves replicas from the fullest of the `usable` sites, and puts those and the added ones in the emptiest. */
+/**
+ * Removes `moved` replicas from the largest of the `usable` sites, and puts them and `added` new
+ * replicas in the smallest.
+ */
 function evenedOut(sizes: Sizes, usable: Sizes, moved: number, added: number): Sizes {
   const counts = [...sizes];
   const bySize = () => usable.toSorted((a, b) => counts[a]! - counts[b]!);
@@ -55,8 +70,11 @@ function evenedOut(sizes: Sizes, usable: Sizes, moved: number, added: number): S
 }
 
 /**
- * The voters of each site, and last of up to `spareCount` further sites, to survive the goal and if possible any site.
- * The fewest further sites come first, then the fewest replicas moved or added. Null if no change is needed, or none helps.
+ * Returns the number of voters for each site, followed by those for up to `spareCount` additional
+ * sites. The layout survives `goal` and, if possible, also the loss of any site.
+ *
+ * It prefers the fewest additional sites, and then the fewest replicas moved or added. Returns null
+ * if no change is needed, or if none helps.
  */
 export function tolerantSizesOf(
   sites: readonly LayoutSite[],
@@ -92,10 +110,17 @@ export function tolerantSizesOf(
   return null;
 }
 
-/** A new site is as far from a site as that site's median neighbour. */
+/**
+ * Estimates the distance from a site to a new site as the median of its `distances` to the existing
+ * sites.
+ */
 export const distanceToNewSite = (distances: Sizes): number =>
   distances.toSorted((a, b) => a - b)[Math.floor(distances.length / 2)]!;
 
+/**
+ * Returns true if the layout measured in `after` meets the goal and survives more than the layout
+ * in `before`.
+ */
 export const isCureOf = (before: SurvivalTable, after: SurvivalTable, goal?: FailureFamily) =>
   goalStatusOf(after, goal) === 'met' &&
   (gainsOver(after, before).length > 0 || passCountOf(after) > passCountOf(before));

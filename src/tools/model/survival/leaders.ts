@@ -1,4 +1,7 @@
-/** Any voter can win an election, so a verdict must not rest on the one that a seed happened to elect. */
+/**
+ * Helpers for testing a failure under each possible Raft leader. Any voter can win an election, so
+ * the result must not depend on which leader one seed happened to elect.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import { placesIn } from '../../../engine/scenario/failures.ts';
 import type { FailureDomain } from '../../../engine/scenario/failures.ts';
@@ -18,22 +21,28 @@ const logsOf = ({ services }: Scenario) =>
 const among = (voters: readonly string[], place?: FailureDomain): string[] =>
   voters.filter((host) => place?.hosts.includes(host));
 
+/** Returns true if `place` has a majority of the voters of some Raft service. */
 export const holdsMajority = (scenario: Scenario, place?: FailureDomain): boolean =>
   logsOf(scenario).some(({ voters }) => 2 * among(voters, place).length > voters.length);
 
-/** The sites that share a log's voters with another site. */
+/** Returns the sites that have some, but not all, of a Raft service's voters. */
 export const electableIn = (scenario: Scenario): FailureDomain[] =>
   placesIn(scenario).filter((place) =>
     logsOf(scenario).some(({ voters }) => among(voters, place).length % voters.length > 0),
   );
 
-/** True if some leader could be too far for a deadline, confirm writes in the failed site alone, or lose contact with all clients. */
+/**
+ * Returns true if the failure's outcome may depend on where the leader is. That is so if some
+ * leader could be too distant to meet a deadline, could confirm writes in the failed site alone, or
+ * could lose contact with all clients.
+ */
 export function dependsOnLeader(
   { simulation: { scenario }, probes }: ProbeDriver,
   failure: Failure,
 ) {
   const hit = electableIn(scenario).filter(({ id }) => failure.sites.includes(id));
-  // A write goes to its coordinator, on to the leader and to a majority. A fourth round trip is the margin.
+  // Allow four round trips: to the coordinator, to the leader, to a majority, and a fourth as a
+  // margin.
   const states = [[], faultsOf(scenario, failure, 1)];
   const slowest = 4 * Math.max(...states.map((faults) => longestRoundTripOf(scenario, faults)));
   if (probes.some(({ client }) => client.deadline < slowest)) return true;
@@ -45,7 +54,10 @@ export function dependsOnLeader(
   );
 }
 
-/** Hands every log that has a voter in `place` to it, and waits until it leads, but at most for `longest`. */
+/**
+ * Transfers the leadership of every Raft service that has a voter in `place` to that site. It waits
+ * for the transfers to complete, but no longer than `longest`.
+ */
 export function moveLeaders(driver: ProbeDriver, place: FailureDomain, longest: Micros): void {
   const { simulation } = driver;
   const { scenario } = simulation;

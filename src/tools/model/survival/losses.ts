@@ -1,4 +1,7 @@
-/** Finds the probes' confirmed writes that a failure lost. */
+/**
+ * Finds the confirmed writes that a failure lost, and for how long a write is at risk because only
+ * one site has it. The writes come from probes, which are test clients that write continuously.
+ */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { Flight, Observer, Slot } from '../../../engine/kernel/ports.ts';
 import { Measurer } from '../../../engine/measure/measurer.ts';
@@ -38,7 +41,11 @@ export const probedServicesOf = ({ scenario, replicas }: Simulation, { responder
 const confirmedIn = ({ history }: Simulation): OperationRecord[] =>
   history.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
 
-/** The confirmed writes that only the machines `doomed` have now, and for how long a write stays so. */
+/**
+ * Returns the confirmed writes that only the machines in `doomed` currently hold. `window` is the
+ * longest time that a confirmed write has been held by those machines alone, or Infinity if it can
+ * never leave them.
+ */
 export function heldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
   const log = simulation.observer(ArrivalLog)!;
   const { scenario, replicas, now } = simulation;
@@ -54,7 +61,8 @@ export function heldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
       simulation.replicaHosts(service, key).every((host) => doomed.includes(host)),
   );
   const neverLeaves = ({ client }: OperationRecord): boolean => isConfined[client]!;
-  // Not every protocol says which writes a message carries, so the replicas' values count too.
+  // Also check the replicas' stored values, because not every protocol reports which writes a
+  // message carries.
   const isHeld = ({ service, op, invokedAt }: OperationRecord): boolean =>
     replicas.some(({ slot, service: index }) => {
       const held = services[index] === service && isSafe(slot) && simulation.held(slot, op.key);
@@ -62,7 +70,7 @@ export function heldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
     });
   const confirmed = confirmedIn(simulation);
   const writes = confirmed.filter(
-    (one) => neverLeaves(one) || !(safeAt.has(one.id) || isHeld(one)),
+    (write) => neverLeaves(write) || !(safeAt.has(write.id) || isHeld(write)),
   );
   const lags = [
     ...confirmed.map(({ id, finishedAt }) => (safeAt.get(id) ?? 0) - finishedAt),
@@ -74,12 +82,16 @@ export function heldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
   return { writes, window: losesService ? Infinity : Math.max(0, ...lags) };
 }
 
-/** The worst moment to lose a site is just before its writes are copied, so a clone runs on until they are. */
+/**
+ * Returns how long a confirmed write can remain only on the machines in `doomed`. It advances a
+ * clone without the failure until the writes are replicated, because the worst moment to lose a
+ * site is just before that.
+ */
 export function lossWindowOf(simulation: Simulation, doomed: readonly string[]): Micros {
   const shipping = Object.values(simulation.scenario.services).map(
     ({ raft }) => raft?.shipEvery ?? {},
   );
-  const longest = 120 * SECOND + Math.max(0, ...shipping.flatMap((one) => Object.values(one)));
+  const longest = 120 * SECOND + Math.max(0, ...shipping.flatMap((intervals) => Object.values(intervals)));
   const spared = simulation.clone();
   for (let [wait, most] = [1000, 1]; ; wait = Math.ceil(1.2 * wait)) {
     const { writes, window } = heldOnlyBy(spared, doomed);
@@ -89,7 +101,10 @@ export function lossWindowOf(simulation: Simulation, doomed: readonly string[]):
   }
 }
 
-/** The confirmed writes that their own probe's later write did not build on. This shows a log that forgot entries. */
+/**
+ * Returns the confirmed writes that a later write of the same probe was not based on. They reveal
+ * that a log has lost entries.
+ */
 function skippedIn(simulation: Simulation): OperationRecord[] {
   const { services, clients } = simulation.scenario;
   const confirmed = confirmedIn(simulation);
@@ -104,12 +119,16 @@ function skippedIn(simulation: Simulation): OperationRecord[] {
   });
 }
 
-/** `destroyed` is null if every machine is back. */
+/**
+ * Returns the number of confirmed writes that the failure lost. `destroyed` lists the writes that
+ * only a destroyed site held, and is null if every machine has recovered.
+ */
 export function lostCountIn(
   simulation: Simulation,
   destroyed: readonly OperationRecord[] | null,
 ): number {
-  // A write that the probe gave up on may land after its next ones. That is a conflict, not the failure's loss.
+  // Ignore a loss that the probe caused itself. A write that timed out may be applied after the
+  // probe's later writes and overwrite them, which is a conflict and not an effect of the failure.
   const isOwnConflict = ({ version, replacedBy, cause }: LostWrite): boolean => {
     const write = simulation.operation(version);
     let late = simulation.operation(replacedBy);
@@ -124,9 +143,10 @@ export function lostCountIn(
   const lost = new Set([
     ...[...(destroyed ?? []), ...skippedIn(simulation)].map(({ id }) => id),
     ...(simulation.observer(Measurer)?.lostWrites ?? [])
-      .filter((one) => !isOwnConflict(one))
+      .filter((lostWrite) => !isOwnConflict(lostWrite))
       .map(({ version }) => version),
   ]);
-  // `lostIn` would also count what is safe on the disk of a machine that is down.
+  // Use `lostIn` only if every machine has recovered, because it would also count the writes that
+  // are safe on the disk of a machine that is down.
   return lost.size + (destroyed ? 0 : lostIn(simulation));
 }

@@ -1,4 +1,15 @@
-/** Measures one row of the table: runs each failure of a family as a branch of one run with probes. */
+/**
+ * Measures one row of the table of survived failures. A row covers one family of failures, such as
+ * the loss of any single machine.
+ *
+ * The scenario's traffic is replaced by probes, which are test clients that write continuously.
+ * After a warm-up, the run is cloned for each failure. The failure is injected at the worst moment,
+ * just after a write is confirmed. The probes keep writing during the failure and after its repair,
+ * which shows where writes continue and whether any were lost.
+ *
+ * If the outcome may depend on where Raft's leader is, the failure is repeated with each site
+ * leading, and the worst outcome counts.
+ */
 import { scenarioModelCard } from '../../../engine/analysis/model-card.ts';
 import { NoTrace } from '../../../engine/kernel/no-trace.ts';
 import { SECOND } from '../../../engine/model.ts';
@@ -31,7 +42,10 @@ const RESTART_AFTER: Micros = SECOND;
 const CUT_OFF_FOR: Micros = 3 * SECOND;
 const FAILURE_MAX: Micros = 180 * SECOND;
 
-/** Long enough for Cassandra's failure detector, a few elections and a few requests that time out. */
+/**
+ * Returns the default timing, which is long enough for Cassandra's failure detector, a few
+ * elections and a few request timeouts.
+ */
 function timingOf({ clients, services }: Scenario): Timing {
   const waits = [
     ...clients.map(({ deadline }) => deadline),
@@ -52,19 +66,24 @@ function timeoutsOf(scenario: Scenario, judges: readonly Probe[]): SurvivalRow['
   };
 }
 
-/** The time between a probe's writes. */
+/** Returns the time between a probe's writes. */
 function intervalOf(probes: readonly Probe[], { longest }: Timing): Micros {
-  // Payments, messages and the like pile up in their key, which has a size limit.
+  // Write less often if each write adds an item, such as a payment or a message, to a key with a
+  // size limit.
   const pilesUp = probes.some(
     ({ write }) => write.kind === 'change' && write.change.kind === 'act',
   );
-  // The worst case is replayed from a timeline, which must hold every write of its three phases.
+  // Keep the number of writes within the limit on a timeline's length. The worst case is replayed
+  // from a timeline that holds every write of the warm-up, the failure and the recovery.
   const toFit = (3.5 * longest * probes.length) / LIMITS.timeline;
   const toBeQuick = Math.min(longest / 12, (probes.length * SECOND) / WRITES_A_SECOND);
   return Math.ceil(Math.max(pilesUp ? 2 * SECOND : INTERVAL, toFit, toBeQuick));
 }
 
-/** Of a site's probes, the one whose confirmed write stays there alone for longest. */
+/**
+ * Returns the site's probe whose confirmed write stays unreplicated, in that site alone, for the
+ * longest time.
+ */
 function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): Probe {
   const own = calm.probes.filter(({ client }) => site?.hosts.includes(client.host));
   if (own.length < 2) return own[0] ?? calm.probes[0]!;
@@ -77,7 +96,11 @@ function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): Probe {
   return own[windows.indexOf(Math.max(...windows))]!;
 }
 
-/** For each kind of data whose clients are all in `away`, the probe that reaches most machines. Of two such, a local quorum needs the smaller site, and any other the more central. */
+/**
+ * Chooses stand-ins: probes in other sites that take over writing each kind of data whose clients
+ * are all in the failed site `away`. The probe that reaches the most machines is chosen. Ties go to
+ * the smaller site for a local quorum, and otherwise to the more central site.
+ */
 function standInsFor(
   { probes, reach }: ProbeDriver,
   all: readonly Probe[],
@@ -87,7 +110,7 @@ function standInsFor(
   const reached = ({ coordinators, client }: Probe): number[] =>
     coordinators.map((host) => reach.distance(client.site, host)).filter(Number.isFinite);
   const size = ({ place }: Probe): number => places.find(({ id }) => id === place)!.hosts.length;
-  const rank = (one: Probe) => (one.isLocal ? size(one) : reached(one).reduce((a, b) => a + b, 0));
+  const rank = (probe: Probe) => (probe.isLocal ? size(probe) : reached(probe).reduce((a, b) => a + b, 0));
   return all
     .filter(
       ({ place, group }) =>
@@ -97,13 +120,20 @@ function standInsFor(
     .filter((probe, nth, sorted) => nth === sorted.findIndex(({ group }) => group === probe.group));
 }
 
-/** A run with no failure so far, and the site that was made to lead it. */
+/**
+ * A warmed-up run without any failure yet, and the site to which its leadership was transferred, if
+ * any.
+ */
 interface Start {
   readonly calm: ProbeDriver;
   readonly leader?: FailureDomain;
 }
 
-/** Writes until just before a standby's next batch, when its lag is greatest. The cap keeps the replay within its limit. */
+/**
+ * Returns a run that has kept writing until just before the next batch is shipped to a standby,
+ * when the standby's lag is greatest. The wait is capped so that the replay's timeline stays within
+ * its limit.
+ */
 function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
   const { simulation, interval } = calm;
   if (!Object.values(simulation.scenario.services).some(({ raft }) => raft?.shipEvery)) return calm;
@@ -114,6 +144,10 @@ function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: T
   return later;
 }
 
+/**
+ * Injects one failure into a copy of the run, repairs it unless it is permanent, and returns what
+ * the probes observed.
+ */
 function tryFailure(
   { calm, leader }: Start,
   probes: readonly Probe[],
@@ -163,7 +197,8 @@ function tryFailure(
 
   const since = kind === 'restart' ? simulation.now : at;
   if (kind === 'restart' && leader) moveLeaders(driver, leader, timing.longest);
-  // A system that keeps falling over must not pass in a good moment.
+  // Require a period without failed writes, so that a system that fails repeatedly cannot pass at a
+  // lucky moment.
   const quiet = timing.shortest / 3;
   driver.write(
     Math.max(since + timing.shortest, simulation.now + quiet),
@@ -181,7 +216,9 @@ function tryFailure(
   let recovers: boolean | null = null;
   if (!isFinal) {
     driver.probes = calm.probes;
-    // A machine that resumes serves the write that it was sent. Racing that would be a conflict, not the failure's loss.
+    // Stop writing around the end of a pause. The resumed machine still serves the write that it
+    // received earlier, and a race with that write would be a conflict and not an effect of the
+    // failure.
     if (kind === 'paused') driver.rest();
     if (kind !== 'restart') repair();
     if (kind === 'paused') driver.rest();
@@ -208,21 +245,22 @@ function tryFailure(
   return { outcome, wasExhausted, wait };
 }
 
-const missedShareOf = (one: FailureOutcome): number =>
-  stopsWrites(one) ? (one.stoppedShare ?? 0) : 0;
+const missedShareOf = (outcome: FailureOutcome): number =>
+  stopsWrites(outcome) ? (outcome.stoppedShare ?? 0) : 0;
 
-const harmsOf = (one: FailureOutcome): number[] => [
-  Number(stopsWrites(one)),
-  missedShareOf(one),
-  Number(one.writing === 'stops'),
-  stopsWrites(one) ? -one.writingSites.length : 0,
-  Number(losesWrites(one)),
-  one.stoppedShare ?? 0,
-  one.stoppedSites.length,
-  one.lossWindow === 0 ? one.lostWrites : 0,
-  Number(one.failure.kind !== 'cut-off-and-lost'),
-  one.lossWindow,
-  one.resumesAfter,
+/** Returns the measures by which outcomes are ranked as worse, most significant first. */
+const harmsOf = (outcome: FailureOutcome): number[] => [
+  Number(stopsWrites(outcome)),
+  missedShareOf(outcome),
+  Number(outcome.writing === 'stops'),
+  stopsWrites(outcome) ? -outcome.writingSites.length : 0,
+  Number(losesWrites(outcome)),
+  outcome.stoppedShare ?? 0,
+  outcome.stoppedSites.length,
+  outcome.lossWindow === 0 ? outcome.lostWrites : 0,
+  Number(outcome.failure.kind !== 'cut-off-and-lost'),
+  outcome.lossWindow,
+  outcome.resumesAfter,
 ];
 
 function worstFirst(a: FailureOutcome, b: FailureOutcome): number {
@@ -234,7 +272,10 @@ function worstFirst(a: FailureOutcome, b: FailureOutcome): number {
   );
 }
 
-/** One failure's worst outcome under several leaders. It names a leader only if writing goes on under another. */
+/**
+ * Returns the worst of one failure's outcomes under different leaders. The result names a leader
+ * only if writes continue under some other leader.
+ */
 function worstOf(outcomes: readonly FailureOutcome[]): FailureOutcome {
   const stopped = new Set(outcomes.flatMap(({ stoppedSites }) => stoppedSites));
   const stoppedUnderSomeLeaders = [...stopped].filter((site) =>
@@ -250,12 +291,15 @@ function worstOf(outcomes: readonly FailureOutcome[]): FailureOutcome {
       };
 }
 
-const isCertain = (one: FailureOutcome): boolean => stopsWrites(one) && !one.leader;
+const isCertain = (outcome: FailureOutcome): boolean => stopsWrites(outcome) && !outcome.leader;
 
 const leads = ({ calm: { simulation } }: Start, { hosts }: FailureDomain): boolean =>
   hosts.includes(leadersOf(simulation)[0]!);
 
-/** A broken link stops the end that lacks the leader. So each end leads in turn, and then one site for all the others. */
+/**
+ * Returns the runs in which to try a broken link. Such a failure stops the end that does not have
+ * the leader, so each end leads in turn, and one further site represents all the other sites.
+ */
 function startsAround(failure: Failure, working: Start, led: readonly Start[]): Start[] {
   const all = led.map(({ leader }, nth) => ({
     start: leads(working, leader!) ? working : led[nth]!,
@@ -281,7 +325,10 @@ function levelsIn(scenario: Scenario): string[] {
   return [...new Set(names)];
 }
 
-/** With `late`, tries only those failures, under every leader, and gives the probes time for the rounds of any protocol. */
+/**
+ * Measures a row. If `late` is given, only those failures are tried, under every leader, and the
+ * probes' deadlines are extended to allow for the round trips of any protocol.
+ */
 function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
   const { run, probes, coversAllData } = withProbes(task.run);
   const { scenario } = run;
@@ -305,7 +352,8 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
 
   const timing = task.timing ?? timingOf(scenario);
   const log = new ArrivalLog();
-  // The probes' own history shows what a plain log loses, at half the cost of the measures.
+  // Attach the engine's measurer only if it is needed, because it doubles the cost. For a
+  // replicated log without policy rules, the probes' own history reveals lost writes.
   const measured = Object.values(scenario.services).some(
     ({ mode, policy }) => policy || modePreset(mode).agreesBy !== 'log',
   );
@@ -318,7 +366,8 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
   warmUp(first, timing.warmUp);
   const failures = task.family === task.goal ? all : sampleOf(scenario, task.family, all);
   const dependent = late ?? failures.filter((failure) => dependsOnLeader(first, failure));
-  // Which end of a link stops matters once the sites' traffic is known.
+  // If each site's traffic is known, try the leader at both ends of a broken link, because it then
+  // matters which end stops.
   const weighsEnds = task.family === 'link' && task.rates !== undefined;
   const led = (dependent.length > 0 || weighsEnds ? electableIn(scenario) : []).map(
     (leader): Start => {
@@ -344,7 +393,7 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
     probedServicesOf(first.simulation, log).length === Object.keys(scenario.services).length;
   return {
     ...row,
-    coversAllData: coversAllData && reachesAll && !trials.flat().some((one) => one.wasExhausted),
+    coversAllData: coversAllData && reachesAll && !trials.flat().some((trial) => trial.wasExhausted),
     writeLatency: late
       ? Math.max(...trials.flat().map(({ wait }) => wait))
       : working.calm.slowestWrite(),
@@ -360,6 +409,11 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
   };
 }
 
+/**
+ * Measures the table's row for one family of failures. If writes fail only by missing their
+ * deadline, it measures again with a longer deadline, and reports in `lateWrite` how long they then
+ * take.
+ */
 export function measureFamily(task: FamilyTask): SurvivalRow {
   const row = measureRow(task);
   const missed = row.outcomes.filter(stopsWrites);

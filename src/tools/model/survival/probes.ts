@@ -1,4 +1,9 @@
-/** Replaces a scenario's traffic with probes: in each site with clients, one writing client for each kind of data and set of replicas. */
+/**
+ * Replaces a scenario's traffic with probes: test clients that write continuously, to show where
+ * writes still succeed during a failure. Each site with clients gets one probe for each combination
+ * of service, kind of data and set of replicas. Where possible each probe writes its own key, so
+ * that probes do not conflict.
+ */
 import { expected } from '../../../engine/kernel/delay.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { Key } from '../../../engine/model.ts';
@@ -21,16 +26,22 @@ import { reachUnder } from './reach.ts';
 export interface Probe {
   readonly client: ClientSettings;
   readonly place: string;
-  /** The probes of one group write the same kind of data to the same replicas. */
+  /** The probe's group. All probes of a group write the same kind of data to the same replicas. */
   readonly group: string;
   readonly write: ClientRequest;
-  /** The machines that it may ask: those of its site, then the nearest. */
+  /**
+   * The machines that the probe may send to, in order of preference: those in its own site, then
+   * the nearest.
+   */
   readonly coordinators: readonly string[];
   readonly isLocal: boolean;
-  /** True if its site has none of the machines that it may ask. */
+  /** True if none of the probe's `coordinators` is in its own site. */
   readonly isRemote: boolean;
   readonly callsServices: boolean;
-  /** True if no client writes this data there. It then writes only after the site with all the clients has failed. */
+  /**
+   * True if no real client writes this data from this site. Such a probe writes only after the site
+   * with all the real clients has failed.
+   */
   readonly isStandIn: boolean;
 }
 
@@ -40,7 +51,10 @@ const KEY_LENGTH_MAX = 64;
 const KEY_SEARCH_MAX = 2000;
 const NO_DELAY = { kind: 'constant', micros: 1 } as const;
 
-/** A probe stands beside its machines, so it has only what the client's access link leaves of the deadline. */
+/**
+ * Returns the client's deadline minus the round trip on its access link, because a probe connects
+ * without that link's delay.
+ */
 const timeLeftOf = ({ deadline, access }: ClientSettings): number =>
   Math.max(LIMITS.timerMin, deadline - Math.round(2 * expected(access)));
 
@@ -52,7 +66,7 @@ const writes = ({ onlyReads, follows, workload }: ClientSettings): boolean =>
 const ownersOf = (calm: Simulation, service: string, key: Key): string =>
   calm.replicaHosts(service, key).toSorted().join();
 
-/** The service's keys, grouped by their kind of data and their replicas. */
+/** Returns the service's keys, grouped by their kind of data and their replicas. */
 function keyGroupsOf(
   calm: Simulation,
   service: string,
@@ -62,8 +76,8 @@ function keyGroupsOf(
   const used = [...new Set(clients.flatMap(keysOf))];
   const models = new Map<string, Key[]>();
   for (const key of used.length > 0 ? used : Object.keys(initial)) {
-    const kinds = Object.entries(keys).flatMap(([start, one]) =>
-      key.startsWith(start) ? one : [],
+    const kinds = Object.entries(keys).flatMap(([start, kind]) =>
+      key.startsWith(start) ? kind : [],
     );
     const traits = JSON.stringify([kinds, ownersOf(calm, service, key)]);
     if (!models.has(traits)) models.set(traits, []);
@@ -72,11 +86,15 @@ function keyGroupsOf(
   return [...models.values()];
 }
 
-/** Adds a key of the same kind on the same replicas, so that probes do not conflict. Failing that, returns `model`. */
+/**
+ * Adds a new key with the same kind and replicas as `model`, so that probes do not conflict, and
+ * returns it. Returns `model` if no such key can be added.
+ */
 function addOwnKey(calm: Simulation, draft: Scenario, service: string, model: Key): Key {
   const settings = draft.services[service]!;
   const { initial } = settings;
-  // A key that calls other services names an account there.
+  // A key that calls other services cannot be copied, because its name identifies an account in
+  // those services.
   if (kindsOf(settings)(model).calls || Object.keys(initial).length >= LIMITS.keys) return model;
   const owners = ownersOf(calm, service, model);
   for (let n = 1; n < KEY_SEARCH_MAX; n++) {
@@ -89,7 +107,10 @@ function addOwnKey(calm: Simulation, draft: Scenario, service: string, model: Ke
   return model;
 }
 
-/** Where a service is probed: in each data centre with one of its machines, and wherever it has a client. */
+/**
+ * Returns the places from which a service is probed: each data centre that has one of its machines
+ * or one of its clients.
+ */
 function originsOf(scenario: Scenario, service: string, clients: readonly ClientSettings[]) {
   const settings = scenario.services[service]!;
   const { read, write } = resolveService(service, settings);
@@ -101,7 +122,8 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   const { distance } = reachUnder(scenario, []);
   const placeOf = (site: string) => places.find(({ sites }) => sites.includes(site))!.id;
   const regionOf = (site: string) => scenario.sites.find(({ id }) => id === site)!.region;
-  // With outside coordinators, asking another machine would take that machine's data away.
+  // If the coordinators store no data, fail over only to the hosts that clients already use. Any
+  // other machine would become a coordinator too, and stop storing data.
   const asked =
     settings.dynamo?.coordinator === 'outside' ? clients.map(({ host }) => host) : settings.hosts;
   const machines = scenario.hosts.filter(({ id }) => asked.includes(id));
@@ -111,12 +133,12 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   return [...new Set(origins.map(({ site }) => placeOf(site)))].map((place) => {
     const { site, host } = origins.find((origin) => placeOf(origin.site) === place)!;
     const home = regionOf(machines.find(({ id }) => id === host)!.site);
-    const isAway = (one: { site: string }): number => Number(placeOf(one.site) !== place);
+    const isAway = (located: { site: string }): number => Number(placeOf(located.site) !== place);
     const coordinators = machines
       .filter((machine) => !isLocal || regionOf(machine.site) === home)
       .toSorted((a, b) => isAway(a) - isAway(b) || distance(site, a.id) - distance(site, b.id))
       .map(({ id }) => id);
-    const here = clients.filter((one) => !isAway(one));
+    const here = clients.filter((client) => !isAway(client));
     const usual = deadlineOf(clients) ?? deadlineOf(scenario.clients) ?? SECOND;
     const client = { site, host, service, deadline: deadlineOf(here) ?? usual };
     return {
@@ -130,7 +152,7 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   });
 }
 
-/** The scenario's machines and network, without its traffic, script and retries. */
+/** Returns the scenario's machines and network, without its clients, timeline and retries. */
 function layoutOf(scenario: Scenario): Scenario {
   const layout: Scenario = { ...scenario, services: {}, clients: [], timeline: [] };
   for (const name of ['crowd', 'waitingRoom', 'invariants', 'strategies', 'shown'] as const)
@@ -170,7 +192,8 @@ export function withProbes(given: Run): {
         (client) => client.workload?.change === 'add' && keysOf(client).includes(keys[0]!),
       );
       for (const [nth, origin] of (coversAllData ? origins : []).entries()) {
-        // Keys of one group may call different services, as accounts at different banks do.
+        // Spread the probes over the group's keys, because those keys may call different services,
+        // like accounts at different banks.
         const model = keys[Math.floor((nth * keys.length) / origins.length)]!;
         const key = addOwnKey(calm, draft, service, model);
         const id = `probe-${probes.length + 1}`;

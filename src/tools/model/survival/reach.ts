@@ -3,7 +3,7 @@ import type { World } from '../../../engine/measure/world.ts';
 import { distances, routingTable } from '../../../engine/network/routing.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 
-/** Who can reach whom while `faults` last. */
+/** Computes which machines are reachable, and at what distance, while `faults` are in effect. */
 export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly Intervention[]) {
   const indexes = new Map(sites.map(({ id }, index) => [id, index]));
   const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
@@ -20,7 +20,10 @@ export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly 
       cost: expected(classes?.request ?? latency),
     }));
   const known: Float64Array[] = [];
-  /** Infinity if the machine is down or has no route. */
+  /**
+   * Returns the expected one-way latency from a site to a machine, or Infinity if the machine is
+   * down or has no route.
+   */
   const distance = (site: string, host: string): number => {
     const from = indexes.get(site)!;
     known[from] ??= distances(sites.length, open, from);
@@ -36,7 +39,10 @@ export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly 
 
 export type Reach = ReturnType<typeof reachUnder>;
 
-/** The longest round trip from a client or a machine to a machine that it can reach while `faults` last. */
+/**
+ * Returns the longest round trip from any client or machine to a machine that it can reach while
+ * `faults` are in effect.
+ */
 export function longestRoundTripOf(scenario: Scenario, faults: readonly Intervention[] = []) {
   const { distance } = reachUnder(scenario, faults);
   const { hosts, clients } = scenario;
@@ -47,8 +53,9 @@ export function longestRoundTripOf(scenario: Scenario, faults: readonly Interven
 }
 
 /**
- * The sites between which no message arrives, because their route has a link that loses every packet. Routing does not
- * notice loss, so unlike a cut, such a link gets no detour. A pair is given as `from * world.sites + to`.
+ * Returns the pairs of sites between which no message arrives, because their route includes a link
+ * that loses every packet. Routing does not detect loss, so it does not avoid such a link as it
+ * would a cut link. Each pair is encoded as `from * world.sites + to`.
  */
 export function silencedRoutes(
   world: Pick<World, 'sites' | 'fibres'>,

@@ -1,4 +1,7 @@
-/** Changes a scenario's machines, votes and cables. */
+/**
+ * Builds variants of a scenario that may survive more failures, by changing its machines, voters
+ * and cables.
+ */
 import { domainsIn, placesIn } from '../../../engine/scenario/failures.ts';
 import { modePreset, resolveService } from '../../../engine/scenario/presets.ts';
 import type { Fibre, Scenario } from '../../../engine/scenario/types.ts';
@@ -9,7 +12,7 @@ import type { FailureFamily } from './table.ts';
 function unusedId(taken: readonly { id: string }[], stem: string): string {
   for (let n = 1; ; n++) {
     const id = n === 1 ? stem : `${stem}-${n}`;
-    if (!taken.some((one) => one.id === id)) return id;
+    if (!taken.some((item) => item.id === id)) return id;
   }
 }
 
@@ -18,7 +21,12 @@ function addCable(fibres: Fibre[], a: string, b: string, oneWay: number): void {
   fibres.push({ id: unusedId(fibres, 'new-link'), a, b, latency });
 }
 
-/** The only service on the nearest tolerant layout. A site's learners get a vote before it gets another machine. */
+/**
+ * Returns the scenario with the smallest change of machines that could survive `goal`, or null if
+ * there is none or the scenario has several services. A site's learners (non-voting replicas) are
+ * promoted before it gets a new machine. If a further site is needed, `usesEmptySite` selects an
+ * existing site without machines instead of a new site.
+ */
 export function withTolerantLayout(
   scenario: Scenario,
   goal: FailureFamily,
@@ -47,7 +55,7 @@ export function withTolerantLayout(
   if (!sizes || others.length > 0 || (places.length === 1 && sizes.length > 1)) return null;
   const farness = (site: string) => Math.max(...voters.map((host) => distance(site, host)));
   const empty = domainsIn(scenario).filter(({ hosts }) => hosts.length === 0);
-  const [spare] = [...scenario.clients, ...empty.map((one) => ({ site: one.sites[0]! }))]
+  const [spare] = [...scenario.clients, ...empty.map((domain) => ({ site: domain.sites[0]! }))]
     .filter(({ site }) => usesEmptySite && !places.some((place) => place.sites.includes(site)))
     .sort((a, b) => farness(a.site) - farness(b.site));
   if (usesEmptySite && (!spare || sizes.length === places.length)) return null;
@@ -93,7 +101,11 @@ export function withTolerantLayout(
 
 const CABLES_MAX = 6;
 
-/** With one direct cable more, then two and so on, each as slow as today's route. Sites with the fewest come first. */
+/**
+ * Returns variants of the scenario with one additional direct cable, then two, and so on. Each new
+ * cable has the latency of the current route between its ends. The sites with the fewest cables are
+ * connected first.
+ */
 export function withMoreCables(scenario: Scenario): { scenario: Scenario; cables: string[][] }[] {
   const { distance } = reachUnder(scenario, []);
   const fibres = [...scenario.fibres];
@@ -106,7 +118,7 @@ export function withMoreCables(scenario: Scenario): { scenario: Scenario; cables
     const [pair] = used
       .flatMap((a) => used.map((b) => ({ a, b, ends: [...cablesAt(a), ...cablesAt(b)] })))
       .filter(({ a, b, ends }) => a !== b && b.hosts[0] && new Set(ends).size === ends.length)
-      .sort((one, other) => one.ends.length - other.ends.length);
+      .sort((first, other) => first.ends.length - other.ends.length);
     if (!pair) return [];
     const from = pair.a.sites[0]!;
     addCable(fibres, from, pair.b.sites[0]!, distance(from, pair.b.hosts[0]!));

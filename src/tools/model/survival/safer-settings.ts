@@ -1,4 +1,7 @@
-/** Changes of settings that cost no guarantee, which are tried before any change of layout or mode. */
+/**
+ * Lists the changes of settings that give up no guarantee. They are tried before any change of
+ * layout or mode.
+ */
 import { raftTiming } from '../../../engine/protocol/raft/timing.ts';
 import { activeRules } from '../../../engine/protocol/policy/config.ts';
 import { SAFEGUARDS, safeguardsOf } from '../../../engine/safeguards/list.ts';
@@ -8,7 +11,10 @@ import type { Intervention, Run, Scenario, Setting } from '../../../engine/scena
 import { longestRoundTripOf } from './reach.ts';
 import { resolvedWith, withoutEvents } from './calm.ts';
 
-/** The run without its forced takeovers, whether an operator or a rule makes them. Null if it has none. */
+/**
+ * Returns the run without its forced takeovers, whether by an operator or by a policy rule. Returns
+ * null if it has none.
+ */
 export function withoutTakeovers(
   run: Run,
   { services, timeline }: Pick<Scenario, 'services' | 'timeline'>,
@@ -24,13 +30,19 @@ export function withoutTakeovers(
   return unscripted && resolvedWith(unscripted.run, rulesOff)?.run;
 }
 
-/** Besides the safeguards, the settings that cost no guarantee. Each is the default, so it is tried where a scenario departs from it. */
+/**
+ * For each protocol, the settings other than safeguards that give up no guarantee. Each value is
+ * the default, so it is tried only if a scenario overrides it.
+ */
 const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['value']>>[]>> = {
   raft: [{ reads: 'read-index' }, { diskStallsLeader: false }, raftTiming({})],
   dynamo: [{ writeFanout: 'all' }, { writeTimeout: 2_000_000, readTimeout: 5_000_000 }],
 };
 
-/** For each safeguard, the settings that switch it on wherever it is off. An injected bug has a rerun of its own. */
+/**
+ * Returns, for each safeguard, the settings that switch it on wherever it is off. Injected bugs are
+ * not removed here, because a separate rerun does that.
+ */
 function safeguardSettingsOf(
   { services }: Pick<Scenario, 'services'>,
   ids: readonly SafeguardId[],
@@ -47,7 +59,10 @@ function safeguardSettingsOf(
   );
 }
 
-/** Election timeouts of three round trips, and of etcd's ten, for each log whose own is shorter than two. */
+/**
+ * Returns longer election timeouts for each Raft service whose timeout is below two round trips.
+ * There are two variants: three round trips, and ten as etcd advises.
+ */
 function fittingTimeoutsOf(scenario: Scenario): Setting[][] {
   return [3, 10].map((times) =>
     Object.entries(scenario.services).flatMap(([id, { mode, raft, hosts: own }]) => {
@@ -64,7 +79,10 @@ function fittingTimeoutsOf(scenario: Scenario): Setting[][] {
   );
 }
 
-/** The changes of settings that are worth a run: each alone, then all together. */
+/**
+ * Returns the changes of settings that are worth simulating: each change alone, and then all of
+ * them together.
+ */
 export function saferSettingsOf(
   scenario: Scenario,
   safeguards: readonly SafeguardId[] = SAFEGUARDS.map(({ id }) => id),
@@ -89,11 +107,11 @@ export function saferSettingsOf(
     ...others,
     ...fittingTimeoutsOf(scenario),
   ].filter(({ length }) => length > 0);
-  const each = [...new Map(all.map((one) => [settingsText(one), one])).values()];
-  const together = [...new Map(each.flat().map((one) => [one.path, one])).values()];
-  return each.length > 1 ? [...each, together] : each;
+  const distinct = [...new Map(all.map((settings) => [settingsText(settings), settings])).values()];
+  const together = [...new Map(distinct.flat().map((setting) => [setting.path, setting])).values()];
+  return distinct.length > 1 ? [...distinct, together] : distinct;
 }
 
-/** As `--set` takes them. */
+/** Formats settings as `path=value`, the syntax of the command line's `--set`. */
 export const settingsText = (settings: readonly Setting[]): string =>
   settings.map(({ path, value }) => `${path}=${String(value)}`).join(', ');

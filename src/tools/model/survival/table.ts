@@ -1,4 +1,11 @@
-/** The table of what a layout survives: one row for each family of failures, and the goals that it is judged by. */
+/**
+ * The types of the survival table, which shows the failures that a layout of replicas survives, and
+ * the functions that judge it against a goal.
+ *
+ * The table has one row for each family of failures, such as the loss of any single machine. A goal
+ * is the family that the user must survive. The results come from probes, which are test clients
+ * that write continuously during each simulated failure.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import { overallStatusOf } from '../requirement.ts';
 import type { RequirementStatus } from '../requirement.ts';
@@ -20,7 +27,10 @@ export interface Failure {
     | 'one-way'
     | 'lost-and-crashed'
     | 'restart';
-  /** The sites that it hits. For a single machine, that machine's site. */
+  /**
+   * The sites that the failure affects. For the failure of a single machine, it is that machine's
+   * site.
+   */
   readonly sites: readonly string[];
   readonly machine?: string;
   /** Set if only this cable is cut, so that messages may take a detour. */
@@ -30,59 +40,92 @@ export interface Failure {
 export interface FailureOutcome {
   readonly failure: Failure;
   /**
-   * `minority`: only a separated minority stops, while a quorum elsewhere writes. `stalls`: a quorum is within reach,
-   * but writes are not confirmed in time. After a restart of all, or if writes fail only after the repair, it describes that time.
+   * Whether writes continue during the failure. `minority` means that only an isolated minority
+   * stops, while a quorum elsewhere keeps writing. `stalls` means that a quorum is reachable, but
+   * writes are not confirmed in time.
+   *
+   * For a restart of all machines, or if writes fail only after the repair, the value describes the
+   * time after the repair.
    */
   readonly writing: 'continues' | 'minority' | 'stalls' | 'stops';
-  /** Of the sites with clients that are neither lost nor cut off. */
+  /**
+   * The sites with clients that could not write. A site that is itself lost or cut off is in
+   * neither this list nor `writingSites`.
+   */
   readonly stoppedSites: readonly string[];
   readonly writingSites: readonly string[];
-  /** The share that `stoppedSites` have of the traffic outside the failed site. Null if the rates are not known. */
+  /**
+   * The share of the traffic outside the failed site that comes from `stoppedSites`, or null if the
+   * request rates are not known.
+   */
   readonly stoppedShare: number | null;
   /** The sites that stop under some of the leaders that were tried, but not under all. */
   readonly stoppedUnderSomeLeaders: readonly string[];
-  /** Until the last of `writingSites` wrote steadily again; 0 if no write failed. */
+  /**
+   * The time from the start of the failure until all `writingSites` were writing steadily again, or
+   * 0 if no write failed.
+   */
   readonly resumesAfter: Micros;
   /** False if some site still could not write after the repair. Null if the failure is never repaired. */
   readonly recovers: boolean | null;
   readonly lostWrites: number;
-  /** Those of them that only the lost site had. */
+  /** The number of lost writes that were stored only in the destroyed site. */
   readonly destroyedWrites: number;
-  /** True if the lost site has a majority of a log's voters, so that a leader there confirms writes alone. */
+  /**
+   * True if the lost site has a majority of a Raft service's voters, so that a leader there can
+   * confirm writes alone.
+   */
   readonly holdsMajority: boolean;
-  /** How long a confirmed write stays in the lost site alone. Infinity if it never leaves; 0 if none was destroyed. */
+  /**
+   * How long a confirmed write can exist only in the lost site. It is Infinity if the write is
+   * never replicated elsewhere, and 0 if no write was destroyed.
+   */
   readonly lossWindow: Micros;
-  /** The quorum that a refusal named. */
+  /** The quorum size that a refused write reported: it needed `need` out of `of` replicas. */
   readonly quorum: { readonly need: number; readonly of: number } | null;
-  /** The site from which a probe wrote because the failed site had all the clients. */
+  /** The site from which a substitute probe wrote, if the failed site had all the real clients. */
   readonly standIn: string | null;
-  /** Set if writing went on only because a client turned to another machine of its site, or to another site. */
+  /**
+   * Set if writes continued only because a client failed over, to another machine of its site or to
+   * another site.
+   */
   readonly failover: 'machine' | 'site' | null;
-  /** Set if the outcome is this bad when this site leads, but not under every leader. */
+  /**
+   * The leader's site in this outcome, if writes stop under this leader but not under every leader.
+   */
   readonly leader: string | null;
-  /** Its run, and when the failure begins. */
+  /** A run that reproduces the outcome, and the time at which the failure begins. */
   readonly replay: { readonly run: Run; readonly at: Micros };
 }
 
 export interface SurvivalRow {
   readonly family: FailureFamily;
-  /** The failures that the layout has. `outcomes` is shorter if they were sampled, and empty if no probe could write. */
+  /**
+   * The number of possible failures in this family. `outcomes` is shorter if they were sampled, and
+   * empty if no probe could write at all.
+   */
   readonly total: number;
-  /** The worst first. */
+  /** The outcome of each simulated failure, worst first. */
   readonly outcomes: readonly FailureOutcome[];
   /** False if the probes left out some service or kind of data. */
   readonly coversAllData: boolean;
-  /** The longest of each kind; 0 if the system has none. */
+  /** The system's longest timeout of each kind, or 0 if it has none of that kind. */
   readonly timeouts: Readonly<Record<'client' | 'election' | 'detector', Micros>>;
   /** How long the slowest probe's write took with no failure. */
   readonly writeLatency: Micros | null;
-  /** Each site's write with no failure, under each leader that was tried. Infinity if it misses the deadline. */
+  /**
+   * The latency of each site's writes without a failure, under each leader that was tried. It is
+   * Infinity if they miss the deadline.
+   */
   readonly writesByLeader: readonly {
     readonly leader: string;
     readonly site: string;
     readonly latency: Micros;
   }[];
-  /** Set if a longer deadline keeps writes going: how long the slowest then takes. */
+  /**
+   * The latency of the slowest write under a longer deadline. It is set only if that deadline keeps
+   * writes succeeding.
+   */
   readonly lateWrite?: Micros;
   /** Each service's write level, or its protocol if that has no levels. */
   readonly levels: readonly string[];
@@ -92,9 +135,12 @@ export interface SurvivalRow {
 
 export type SurvivalTable = readonly SurvivalRow[];
 
-/** What to measure. A failure lasts at least `shortest`, and up to `longest` while some site is not writing. */
+/**
+ * The input from which a survival table is measured. Each failure lasts at least `timing.shortest`,
+ * and up to `timing.longest` while some site cannot write.
+ */
 export interface SurvivalSubject {
-  /** Its family is never sampled. */
+  /** The family that the user must survive. Its failures are all simulated, never sampled. */
   readonly goal?: FailureFamily | undefined;
   readonly run: Run;
   /** Each site's requests a second, if they are known. */
@@ -109,11 +155,16 @@ export interface SurvivalSubject {
 export const survivalTasks = ({ goal, ...subject }: SurvivalSubject) =>
   FAILURE_FAMILIES.map((family) => ({ ...subject, family, ...(family === goal && { goal }) }));
 
-/** A minority of the replicas may refuse, unless its sites have most of the traffic. */
+/**
+ * Returns true if the outcome counts as stopping writes. An isolated minority of replicas is
+ * allowed to refuse writes, unless its sites have most of the traffic.
+ */
 export const stopsWrites = ({ writing, stoppedShare }: FailureOutcome): boolean =>
   writing === 'minority' ? (stoppedShare ?? 0) > 0.5 : writing !== 'continues';
 
-/** True if the row stops writes, but each of its failures does so only under some leaders. */
+/**
+ * Returns true if the row stops writes, but each of its failures does so only under some leaders.
+ */
 export const restsOnLeader = (row: SurvivalRow | undefined): boolean => {
   const missed = row?.outcomes.filter(stopsWrites) ?? [];
   return missed.length > 0 && missed.every(({ leader }) => leader);
@@ -122,10 +173,13 @@ export const restsOnLeader = (row: SurvivalRow | undefined): boolean => {
 export const losesWrites = ({ lostWrites, lossWindow }: FailureOutcome): boolean =>
   lostWrites + lossWindow > 0;
 
-/** One miss decides a row, but only all of its failures can pass it. */
+/**
+ * Returns a row's status. A single failed outcome makes it `missed`, but it is `met` only if every
+ * failure was simulated and passed.
+ */
 export function survivalStatusOf(
   row: SurvivalRow | undefined,
-  isMiss = (one: FailureOutcome): boolean => stopsWrites(one) || losesWrites(one),
+  isMiss = (outcome: FailureOutcome): boolean => stopsWrites(outcome) || losesWrites(outcome),
 ): RequirementStatus {
   if (row?.outcomes.some(isMiss)) return 'missed';
   const isWhole = row?.coversAllData && row.total > 0 && row.outcomes.length === row.total;
@@ -135,7 +189,10 @@ export function survivalStatusOf(
 export const familyStatusOf = (table: SurvivalTable, family: FailureFamily): RequirementStatus =>
   survivalStatusOf(table.find((row) => row.family === family));
 
-/** A goal includes the smaller failures that it is made of. */
+/**
+ * Returns the families that a goal requires: the goal itself, and the smaller failures that it
+ * includes.
+ */
 export const familiesOfGoal = (goal: FailureFamily): FailureFamily[] =>
   FAILURE_FAMILIES.filter(
     (family) =>
@@ -143,13 +200,16 @@ export const familiesOfGoal = (goal: FailureFamily): FailureFamily[] =>
   );
 
 export const goalStatusOf = (table: SurvivalTable, goal = DEFAULT_GOAL): RequirementStatus =>
-  overallStatusOf(familiesOfGoal(goal).map((one) => ({ status: familyStatusOf(table, one) })));
+  overallStatusOf(familiesOfGoal(goal).map((family) => ({ status: familyStatusOf(table, family) })));
 
-/** The missed row that matters most: one of the goal, under every leader if possible, or else of a single failure. */
+/**
+ * Returns the most important row that was missed. Rows of the goal come first, especially those
+ * missed under every leader. Then come a restart, a site and a link.
+ */
 export const firstMissOf = (table: SurvivalTable, goal = DEFAULT_GOAL): SurvivalRow | undefined =>
   [
     ...familiesOfGoal(goal).filter(
-      (one) => !restsOnLeader(table.find((row) => row.family === one)),
+      (family) => !restsOnLeader(table.find((row) => row.family === family)),
     ),
     ...familiesOfGoal(goal),
     'restart',
@@ -159,13 +219,15 @@ export const firstMissOf = (table: SurvivalTable, goal = DEFAULT_GOAL): Survival
     .map((family) => table.find((row) => row.family === family))
     .find((row) => survivalStatusOf(row) === 'missed');
 
-/** Counts the table's passes: in each row, one for writing and one for losing nothing. */
+/**
+ * Counts the checks that the table passes. Each row has two: writes continue, and no write is lost.
+ */
 export const passCountOf = (table: SurvivalTable): number =>
   table
     .flatMap((row) => [survivalStatusOf(row, stopsWrites), survivalStatusOf(row, losesWrites)])
     .filter((status) => status === 'met').length;
 
-/** The families that `table` survives and `other` does not. */
+/** Returns the families of failures that `table` survives and `other` does not. */
 export const gainsOver = (table: SurvivalTable, other: SurvivalTable): FailureFamily[] =>
   FAILURE_FAMILIES.filter(
     (family) => familyStatusOf(table, family) === 'met' && familyStatusOf(other, family) !== 'met',

@@ -1,4 +1,8 @@
-/** Judges from the probes' history where writing goes on during a failure. */
+/**
+ * Decides from which sites writes continue during a failure, from the history of the probes (test
+ * clients that write continuously). For the probes that stopped, it distinguishes an isolated
+ * minority, which is allowed to stop, from missed deadlines and from the lack of a quorum.
+ */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { wentThrough } from './driver.ts';
@@ -11,18 +15,21 @@ const placesOf = (probes: readonly Probe[]): string[] => [
   ...new Set(probes.map((probe) => probe.place)),
 ];
 
-/** A write that is confirmed this much later than any before the failure counts as an interruption too. */
+/**
+ * A confirmed write also counts as an interruption if it takes this much longer than the slowest
+ * write before the failure.
+ */
 const STALL: Micros = SECOND / 2;
 
 function resumeTimeOf(driver: ProbeDriver, probe: Probe, since: Micros): Micros {
   const ended = driver.writesOf(probe).filter(({ outcome }) => outcome);
-  const before = ended.filter((one) => one.finishedAt <= since && wentThrough(one));
+  const before = ended.filter((write) => write.finishedAt <= since && wentThrough(write));
   const usual = Math.max(
-    ...[...before, ended.at(-1)!].map((one) => one.finishedAt - one.invokedAt),
+    ...[...before, ended.at(-1)!].map((write) => write.finishedAt - write.invokedAt),
   );
   const resumed = ended.findLast(
-    (one, nth) =>
-      (nth > 0 && !wentThrough(ended[nth - 1]!)) || one.finishedAt - one.invokedAt > usual + STALL,
+    (write, nth) =>
+      (nth > 0 && !wentThrough(ended[nth - 1]!)) || write.finishedAt - write.invokedAt > usual + STALL,
   );
   return Math.max(0, (resumed?.finishedAt ?? 0) - since);
 }
@@ -52,7 +59,11 @@ function quorumViewOf(driver: ProbeDriver, probe: Probe) {
   };
 }
 
-/** If the failed site had all the traffic, a stand-in carries it. */
+/**
+ * Returns the share of the traffic outside the failed site `away` that comes from the `stopped`
+ * sites. If the failed site had all the traffic, the share is 1 or 0, depending on whether the
+ * substitute probe stopped.
+ */
 function shareOf(
   stopped: readonly string[],
   rates: NonNullable<SurvivalSubject['rates']>,
@@ -62,13 +73,16 @@ function shareOf(
   const sum = (some: typeof rates): number => some.reduce((total, [, rate]) => total + rate, 0);
   const outside = rates.filter(([site]) => site !== away);
   if (sum(outside) === 0) return Number(isMissed);
-  // Rounded, so that 0.1 + 0.2 of 0.6 is exactly half.
+  // Round away floating-point error, so that (0.1 + 0.2) / 0.6 is exactly one half.
   return Number(
     (sum(outside.filter(([site]) => stopped.includes(site))) / sum(outside)).toPrecision(12),
   );
 }
 
-/** `steady` are the probes that write. The site `away` is lost or cut off, so its own probes are not judged. */
+/**
+ * Classifies whether and where writes continued after `since`. `steady` lists the probes that are
+ * writing steadily. The site `away` is lost or cut off, so its own probes are not judged.
+ */
 export function writingOf(
   driver: ProbeDriver,
   steady: readonly Probe[],
@@ -77,17 +91,18 @@ export function writingOf(
   placeOf: (host: string) => string,
   rates: SurvivalSubject['rates'],
 ) {
-  // A stand-in has no say while the clients that it would stand in for go on writing.
+  // Ignore a stand-in (a substitute probe in a site without clients) while the real clients of its
+  // group can still write.
   const isSpare = ({ isStandIn, group }: Probe): boolean =>
-    isStandIn && steady.some((one) => !one.isStandIn && one.group === group);
+    isStandIn && steady.some((probe) => !probe.isStandIn && probe.group === group);
   const others = driver.probes.filter((probe) => probe.place !== away && !isSpare(probe));
   const judged = others.length > 0 ? others : driver.probes.filter((probe) => !probe.isStandIn);
-  const stopped = judged.filter((one) => !steady.includes(one));
+  const stopped = judged.filter((probe) => !steady.includes(probe));
   const isMinority = (probe: Probe, writing = steady): boolean => {
     const isPeer = ({ group }: Probe): boolean => group === probe.group;
     const { voters, reached, isLeaderless, hasQuorum } = quorumViewOf(driver, probe);
     if (isLeaderless && hasQuorum) return false;
-    const silent = placesOf(driver.probes.filter((one) => isPeer(one) && !writing.includes(one)));
+    const silent = placesOf(driver.probes.filter((other) => isPeer(other) && !writing.includes(other)));
     const isSeparated = voters.some(
       (host) =>
         !driver.reach.down.has(host) &&
@@ -97,19 +112,20 @@ export function writingOf(
     const held = voters.filter((host) => silent.includes(placeOf(host)));
     return !probe.isLocal && isSeparated && writing.some(isPeer) && 2 * held.length < voters.length;
   };
-  const missed = stopped.filter((one) => !isMinority(one));
-  const late = missed.filter((one) => quorumViewOf(driver, one).hasQuorum);
-  // A minority would be no miss if the others wrote in time, so then the deadline is the cause.
+  const missed = stopped.filter((probe) => !isMinority(probe));
+  const late = missed.filter((probe) => quorumViewOf(driver, probe).hasQuorum);
+  // Do not blame the quorum for a probe that would be an allowed minority if the late probes had
+  // written in time. The deadline is the real cause there.
   const withoutQuorum = missed.filter(
-    (one) => !late.includes(one) && !isMinority(one, [...steady, ...late]),
+    (probe) => !late.includes(probe) && !isMinority(probe, [...steady, ...late]),
   );
   const quorum = withoutQuorum
-    .flatMap((one) => driver.writesOf(one))
+    .flatMap((probe) => driver.writesOf(probe))
     .findLast(({ reply, invokedAt }) => invokedAt >= since && reply?.gathered)?.reply?.gathered;
   const stoppedSites = placesOf(stopped);
   const writers = judged.filter(({ place }) => !stoppedSites.includes(place));
   const isSilent = (probe: Probe): boolean =>
-    !driver.writesOf(probe).some((one) => one.invokedAt >= since && wentThrough(one));
+    !driver.writesOf(probe).some((write) => write.invokedAt >= since && wentThrough(write));
   const moves = writers.flatMap((writer) => {
     const from = writer.client.host;
     const to = driver.coordinatorOf(writer);
@@ -120,11 +136,12 @@ export function writingOf(
         : 'site';
   });
   const verdicts = [
-    // A write that calls another service may lack a quorum there.
+    // Also count a probe with no successful write whose writes call another service, because that
+    // service may lack a quorum.
     [
       'stops',
       withoutQuorum.length > 0 ||
-        missed.some((one) => one.callsServices && isSilent(one)) ||
+        missed.some((probe) => probe.callsServices && isSilent(probe)) ||
         driver.probes.length === 0,
     ],
     ['stalls', missed.length > 0],

@@ -7,7 +7,10 @@ import type { SeededRandom } from '../../../engine/dice.ts';
 
 /** Initial balance, low enough that many payments compete for the last rupees. */
 const BALANCE = 40;
-/** Client deadline: enough for several Tendermint rounds with a Byzantine proposer, or many mined blocks. */
+/**
+ * The clients' deadline, which allows for several Tendermint rounds with a Byzantine proposer, or
+ * for many mined blocks.
+ */
 const PATIENCE = 8 * SECOND;
 
 /**
@@ -62,8 +65,9 @@ function withLosses(scenario: Scenario, share: number): Scenario {
 }
 
 /**
- * A reference model that replays a chain of blocks to get the final balances. `overspent` counts the payments declined
- * for lack of funds. Returns null if a request appears in the chain twice.
+ * Replays a chain of blocks in a reference model, and returns the final balances. `overspent`
+ * counts the payments declined for lack of funds. Returns null if a request appears in the chain
+ * twice.
  */
 export function replayChain(chain: readonly LedgerBlock[], initial: Readonly<Record<Key, number>>) {
   const balances = new Map(Object.entries(initial));

@@ -1,4 +1,7 @@
-/** Random runs with the engine's assertions on. A broken invariant is a failure of safety, like any other. */
+/**
+ * Plays random test runs with the engine's internal assertions enabled, and reports a violated
+ * assertion as a safety failure.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import { InvariantError, withAssertions } from '../../../engine/run/assertions.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
@@ -8,7 +11,7 @@ import type { Profile } from '../../../engine/bugs/profile.ts';
 import { shrinkFaults, trySeed } from './swarm.ts';
 import type { SwarmFailure } from './swarm.ts';
 
-/** An `InvariantError` as plain data, which can cross threads. */
+/** An `InvariantError` as plain data, so that it can be passed between threads. */
 export interface BrokenInvariant {
   readonly invariant: string;
   readonly facts: InvariantError['facts'];
@@ -19,7 +22,10 @@ export interface AssertedFailure extends SwarmFailure {
   readonly assertion?: BrokenInvariant;
 }
 
-/** Calls `action` with the assertions on. Returns its result, or the invariant that it broke. */
+/**
+ * Calls `action` with the engine's assertions enabled. Returns its result, or the invariant that
+ * was violated.
+ */
 export function asserted<Result>(
   action: () => Result,
 ): { readonly result: Result } | { readonly assertion: BrokenInvariant } {
@@ -32,7 +38,10 @@ export function asserted<Result>(
   }
 }
 
-/** Like `trySeed`, but a broken invariant stops the run and is its failure, whatever `only` says. */
+/**
+ * Like `trySeed`, but with assertions enabled. A violated invariant stops the run and is reported
+ * even if `only` names another property.
+ */
 export function trySeedAsserted(
   seed: number,
   profile: Profile,
@@ -41,12 +50,16 @@ export function trySeedAsserted(
   const outcome = asserted(() => trySeed(seed, profile, only));
   if ('result' in outcome) return outcome.result;
   const { assertion } = outcome;
-  // Drawing the faults may itself simulate the run, and would break the invariant again.
+  // Generate the run again with assertions off, because drawing its faults may simulate the run and
+  // would throw again.
   const run = withAssertions(false, () => drawRun(seed, profile));
   return { seed, property: assertion.invariant, kind: 'safety', run, assertion };
 }
 
-/** Removes faults for as long as the run still breaks the same invariant, and no later than before. */
+/**
+ * Removes faults as long as the run still violates the same invariant, no later than it did
+ * originally.
+ */
 export function shrinkBrokenInvariant(
   run: SwarmRun,
   { invariant, facts }: BrokenInvariant,

@@ -73,7 +73,8 @@ function drawSites(size: number): Site[] {
 }
 
 /**
- * Picks a random link latency, low enough that a round trip across three links is shorter than any election timeout.
+ * Picks a random link latency, low enough that a round trip across three links is shorter than any
+ * election timeout.
  */
 function drawLatency(dice: SeededRandom): LatencySpec {
   const min = dice.between(1, 10) * MS;
@@ -81,7 +82,10 @@ function drawLatency(dice: SeededRandom): LatencySpec {
   return { kind: 'uniform', min, max: min + dice.between(0, 10) * MS };
 }
 
-/** A ring with random chords: one cut forces a reroute, and several can cause a partition. */
+/**
+ * Connects the sites in a ring with random chords, so that one cut forces a reroute and several
+ * cuts can cause a partition.
+ */
 function drawFibres(dice: SeededRandom, sites: readonly Site[]): Fibre[] {
   const last = sites.length - 1;
   const fibres: Fibre[] = [];
@@ -263,8 +267,8 @@ function merged(scenario: Scenario, dice: SeededRandom): Scenario {
 }
 
 /**
- * The replica counts that a random run chooses from, by type of protocol. Blockchains (`blocks`) need 3f + 1 replicas
- * to tolerate f Byzantine ones: 4 for one, 7 for two.
+ * The replica counts that a random run chooses from, by type of protocol. Blockchains (`blocks`)
+ * need 3f + 1 replicas to tolerate f Byzantine replicas, so 4 tolerate one and 7 tolerate two.
  */
 const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
 
@@ -280,11 +284,14 @@ function onBlocks(scenario: Scenario, dice: SeededRandom, profile: Profile): Sce
   return withBlocks(scenario, own, dice, [REPAIRED_AT, RECOVERED_AT]);
 }
 
-/** Deterministic: the same seed and profile give the same run on every platform. */
+/**
+ * Generates the random run for a seed. The same seed and profile give the same run on every
+ * platform.
+ */
 export function drawRun(seed: number, profile: Profile): SwarmRun {
   const dice = new SeededRandom(seed);
-  // A separate random stream for clock drift, some Raft options and membership changes, so that these draws do not
-  // change the sites, clients or faults of a seed.
+  // Use a separate random stream for clock drift, some Raft options and membership changes, so that
+  // these draws do not change the sites, clients or faults of a seed.
   const more = new SeededRandom(seed, 2);
   const mode = dice.oneOf(profile.modes);
   const places = dice.oneOf(PLACES[modePreset(mode).agreesBy]);
@@ -327,7 +334,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     ],
   };
   const clientIds = scenario.clients.map(({ id }) => id);
-  // Faults on individual messages. Each takes effect when its target message is sent.
+  // Add faults on individual messages. Each takes effect when its target message is sent.
   const touches = drawMessageFaults(
     new SeededRandom(seed, 6),
     ids.hosts,

@@ -1,4 +1,8 @@
-/** A user's protocol declares no guarantees, so random runs hold it to those of CP, as its clients see them. */
+/**
+ * The properties that random runs check for a user's own protocol. Such a protocol declares no
+ * guarantees, so it must meet those of a CP system as clients see them: linearizability, and
+ * answering again after recovery.
+ */
 import { DEFAULT_PROFILE } from '../../../../engine/bugs/profile.ts';
 import type { Profile } from '../../../../engine/bugs/profile.ts';
 import { answeredAfterRecovery, propertiesFor } from '../property.ts';
@@ -14,7 +18,10 @@ export const CUSTOM_PROPERTIES = [
   liveness('answers-again', { given, holds: answeredAfterRecovery }),
 ];
 
-/** Clients do not retry, so that a protocol needs no sessions to pass. */
+/**
+ * Returns the profile of random runs for a user's protocol. Clients do not retry, so the protocol
+ * does not need to deduplicate requests.
+ */
 export const customProfile = (source: string): Profile => ({
   ...DEFAULT_PROFILE,
   modes: ['custom'],
