@@ -133,7 +133,8 @@ export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasF
   const early = hasFirstLooks ? adviceOf(whole, FIRST_LOOK_RUNS) : null;
   // Return `results` only once the proposed change and the remedies have been measured too. Results
   // are printed and saved, so they must be as complete as those of the command line.
-  const results = [adviceOf(whole, seeds), early].find((attempt) => attempt?.isComplete)?.advice ?? null;
+  const results =
+    [adviceOf(whole, seeds), early].find((attempt) => attempt?.isComplete)?.advice ?? null;
   return { firstTable: tables[0]!, advice: results ?? (early ?? calm)?.advice ?? null, results };
 }
 

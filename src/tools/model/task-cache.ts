@@ -1,4 +1,12 @@
-/** Lets a measurement of many steps be one plain function, which is called again whenever a task has finished. */
+/**
+ * Lets a measurement that consists of many background tasks be written as one synchronous function.
+ *
+ * The function asks for its tasks' results through `need`, which returns those that are cached and
+ * undefined for the rest. The cache then reports the first batch of tasks that is still missing.
+ * The caller runs that batch, records the results, and calls the function again, until nothing is
+ * missing. Tasks are identified by their name and input, so a measurement with changed input reuses
+ * the tasks that did not change.
+ */
 import type { GridTask } from './decision/measure.ts';
 import type { TaskInput, TaskResult } from '../../engine/task-runner.ts';
 import type { SHARED_TASKS } from './tasks.ts';
@@ -6,8 +14,10 @@ import type { SHARED_TASKS } from './tasks.ts';
 type Tasks = typeof SHARED_TASKS;
 
 /**
- * Each input's results, or undefined while they are unknown. Tasks run in the order in which they are asked for. With
- * `latest`, it gives that many of a task's latest results, even before the task ends.
+ * Requests the task `name` for each of the `inputs`. Returns each task's results, or undefined for
+ * a task that has not finished. Tasks run in the order in which they are requested. If `latest` is
+ * given, only that many of a task's newest results are returned, and they are available before the
+ * task ends.
  */
 export type Need = <Name extends keyof Tasks>(
   name: Name,
@@ -15,22 +25,30 @@ export type Need = <Name extends keyof Tasks>(
   latest?: number,
 ) => (TaskResult<Tasks[Name]>[] | undefined)[];
 
-/** A task of the grid is a run for each of its failures. */
+/**
+ * Counts the simulated runs in the tasks, for reporting progress. A `grid` task has one run for
+ * each of its failures.
+ */
 const runsIn = (tasks: readonly { input: unknown }[]): number =>
   tasks.flatMap(
     ({ input }): readonly unknown[] =>
       (input as Partial<GridTask>).interventionsByColumn ?? [input],
   ).length;
 
-/** Beyond `remembered` tasks, it forgets those that the latest measurement did not ask for. */
+/**
+ * Creates a cache of task results, and returns a function that evaluates a measurement against it.
+ * If the cache holds more than `remembered` tasks, it evicts tasks that the latest measurement did
+ * not request.
+ */
 export function createTaskCache(remembered = 600) {
   const known = new Map<string, { results: unknown[]; count: number; isDone: boolean }>();
   const isMissing = ({ key }: { key: string }): boolean => !known.get(key)?.isDone;
-  // Many tasks share one large scenario, so a key holds only its number.
+  // Replace each scenario in a cache key by a number, because many tasks share the same large
+  // scenario.
   const byObject = new WeakMap<object, number>();
   const byText = new Map<string, number>();
   const shortened = (field: string, value: unknown): unknown => {
-    // A table follows from its run.
+    // Leave the survival table out of the key, because the run determines it.
     if (field === 'table') return undefined;
     if (field !== 'scenario' || !(value instanceof Object)) return value;
     if (!byObject.has(value)) {
@@ -65,13 +83,14 @@ export function createTaskCache(remembered = 600) {
       record: (results: unknown[], nth: number, isDone = true): void => {
         const { key } = missing[nth]!;
         const count = results.length;
-        // A task that was stopped starts again, and repeats the results that are already shown.
+        // Keep the stored results if they are further along. A task that was interrupted starts
+        // again from the beginning, and repeats results that are already shown.
         if (count >= (known.get(key)?.count ?? 0))
           known.set(key, { results: results.slice(-batch.latest), count, isDone });
       },
     };
     const all = [...keys.values()];
-    const doneCount = runsIn(all.filter((one) => !isMissing(one)));
+    const doneCount = runsIn(all.filter((task) => !isMissing(task)));
     return { value, next, doneCount, totalCount: runsIn(all) };
   };
 }

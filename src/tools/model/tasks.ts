@@ -1,4 +1,4 @@
-/** The tasks that both the page and the command line run. */
+/** The background tasks that both the page and the command line can run. */
 import { testChallenge } from './challenge/search.ts';
 import { measureLoad } from './decision/load.ts';
 import { measureFailures } from './decision/measure.ts';

@@ -85,7 +85,8 @@ function firstUnanswered(
   isRequired: (request: OperationRecord) => boolean,
 ): Failure | undefined {
   const operation = history.find(
-    (request) => (request.outcome === 'failed' || request.outcome === 'unknown') && isRequired(request),
+    (request) =>
+      (request.outcome === 'failed' || request.outcome === 'unknown') && isRequired(request),
   );
   return operation && { kind: 'unanswered', operation, others: [] };
 }

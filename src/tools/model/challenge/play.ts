@@ -150,7 +150,8 @@ const splitByPair = (steps: readonly Step[]): Step[] =>
 function joinPairs(steps: readonly Step[]): Step[] {
   const joined: Intervention[][] = [];
   for (const step of steps) {
-    const [[own], [last] = []] = [step, joined.at(-1)];
+    const [own] = step;
+    const last = joined.at(-1)?.[0];
     const isAlike = own!.kind === last?.kind && own!.at === last.at;
     if (isAlike && 'pairs' in own! && 'pairs' in last && step.length === 1)
       joined[joined.length - 1] = [{ ...last, pairs: [...last.pairs, ...own.pairs] }];
@@ -179,6 +180,7 @@ export function shrink(trial: Trial, first: Played, limits: ShrinkLimits): Playe
   if (trial.calm && stillFails([])) return smallest;
   const earlier = trial.steps.filter(([start]) => start!.at <= momentOf(first));
   const fewer = shrinkList(stillFails(earlier) ? earlier : trial.steps, stillFails, limits.runs);
-  if (splitByPair(fewer).length > fewer.length) shrinkList(splitByPair(fewer), stillFails, limits.runs / 4);
+  if (splitByPair(fewer).length > fewer.length)
+    shrinkList(splitByPair(fewer), stillFails, limits.runs / 4);
   return smallest;
 }

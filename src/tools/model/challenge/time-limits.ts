@@ -36,7 +36,9 @@ export function slowed(trial: Trial, factor: number): Trial {
   return {
     ...trial,
     run: { ...run, scenario: { ...scenario, clients } },
-    steps: steps.map((step) => step.map((intervention) => ({ ...intervention, at: intervention.at * factor }))),
+    steps: steps.map((step) =>
+      step.map((intervention) => ({ ...intervention, at: intervention.at * factor })),
+    ),
     ...(until !== undefined && { until: until * factor }),
   };
 }

@@ -80,7 +80,9 @@ export function interventionsOf(
     }
     case 'siteLost':
       return [
-        ...cutOff(scenario, [place], FAILURE_SPAN).filter((intervention) => intervention.kind === 'cut'),
+        ...cutOff(scenario, [place], FAILURE_SPAN).filter(
+          (intervention) => intervention.kind === 'cut',
+        ),
         ...place.hosts.map((host): Intervention => ({ kind: 'crash', at: DESTROYED_AT, host })),
       ];
   }

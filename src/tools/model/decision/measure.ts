@@ -222,7 +222,9 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
   const ofSite = (site: number): SiteFigures => {
     const all = history.filter(({ place }) => place === site);
     const exposed = all.filter(({ invokedAt }) => isDuring(invokedAt));
-    const settled = exposed.filter((request) => request.invokedAt >= settledAt && isDuring(request.deadline));
+    const settled = exposed.filter(
+      (request) => request.invokedAt >= settledAt && isDuring(request.deadline),
+    );
     const contended = settled.filter(({ id }) => tally.contendedOperations.has(id));
     const destroyedWrites = all.filter(isDestroyed).length;
     // If only reads were answered, measure the outage on the writes alone, so that answered reads

@@ -20,7 +20,8 @@ export function canonicalOrderOf({ sites, roundTripsMs: trips }: DecisionInput):
       .flatMap((i) => [row[i]!, sites[i]!.rate, sites[i]!.replicas]),
   );
   return [...sites.keys()].toSorted(
-    (a, b) => bySize(a, b) || (traits[a]!.map((trait, i) => trait - traits[b]![i]!).find(Boolean) ?? 0),
+    (a, b) =>
+      bySize(a, b) || (traits[a]!.map((trait, i) => trait - traits[b]![i]!).find(Boolean) ?? 0),
   );
 }
 

@@ -46,8 +46,10 @@ const MINUTE = 1 / 60;
  * are only assumptions, so the gap must exceed 20% plus a minute, and the confidence intervals must
  * not overlap.
  */
-const hasLessDowntime = ({ downHours: own }: LevelRanking, { downHours: other }: LevelRanking): boolean =>
-  own.value < 0.8 * other.value - MINUTE && own.high < other.low;
+const hasLessDowntime = (
+  { downHours: own }: LevelRanking,
+  { downHours: other }: LevelRanking,
+): boolean => own.value < 0.8 * other.value - MINUTE && own.high < other.low;
 
 const byHours = (a: LevelRanking, b: LevelRanking): number => a.downHours.value - b.downHours.value;
 
@@ -65,7 +67,8 @@ function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): Leve
     goalStatusOf(survival, decision.survive) === 'met';
   prefer(meetsGoal);
   prefer(({ writeP99 }) => writeP99 < Infinity);
-  if (isGiven(decision, 'hours')) prefer((standing) => !left.some((other) => hasLessDowntime(other, standing)));
+  if (isGiven(decision, 'hours'))
+    prefer((standing) => !left.some((other) => hasLessDowntime(other, standing)));
   prefer(({ survival }) => passCountOf(survival));
   return left.toSorted((a, b) => a.writeP99 - b.writeP99 || 0);
 }
@@ -140,13 +143,13 @@ function rivalOf(
 ) {
   const { hours } = plan.decision;
   const fitting = standings.flatMap((standing, row) =>
-    standing.ruledOutBecause ? [] : { one: standing, unanswered: unansweredOf(cells[row]!) },
+    standing.ruledOutBecause ? [] : { standing, unanswered: unansweredOf(cells[row]!) },
   );
   const crossings = TROUBLES.flatMap((kind) => {
     const winnerAt = (changed: number): DecisionLevel => {
       const weights = columnHoursOf(plan, { ...hours, [kind]: changed });
-      const then = fitting.map(({ one, unanswered }) => ({
-        ...one,
+      const then = fitting.map(({ standing, unanswered }) => ({
+        ...standing,
         downHours: downtimeOf(unanswered, weights).worst,
       }));
       return bestOf(plan.decision, then)[0]!.level;
@@ -185,7 +188,8 @@ export function recommend(
   }
   const [mostAvailableUnsafe = null] = standings
     .filter(
-      (standing) => standing.ruledOutBecause && !standing.shortfall && hasLessDowntime(standing, chosen),
+      (standing) =>
+        standing.ruledOutBecause && !standing.shortfall && hasLessDowntime(standing, chosen),
     )
     .toSorted(byHours);
   return {

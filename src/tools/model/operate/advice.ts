@@ -134,10 +134,14 @@ export function adviceOf(
         inconsistent,
       }))
       .flatMap(bestFreeFirst)
-      .filter((candidate, at, all) => !all.slice(0, at).some((better) => isAsGood(better, candidate)))
+      .filter(
+        (candidate, at, all) => !all.slice(0, at).some((better) => isAsGood(better, candidate)),
+      )
       .slice(0, PER_HARM),
   );
-  return advice.filter((candidate, at) => at === advice.findIndex(({ run }) => run === candidate.run));
+  return advice.filter(
+    (candidate, at) => at === advice.findIndex(({ run }) => run === candidate.run),
+  );
 }
 
 /** The kinds of change that need no trade-off between consistency and availability. */

@@ -44,17 +44,17 @@ function failingSpans(
   const events = requests.flatMap((request) => {
     const at = failedAt(request);
     return [
-      ...(at === null ? [] : [{ one: request, at, isAnswer: false }]),
+      ...(at === null ? [] : [{ due: request, at, isAnswer: false }]),
       ...(request.state === 'answered'
-        ? [{ one: request, at: request.settledAt, isAnswer: true }]
+        ? [{ due: request, at: request.settledAt, isAnswer: true }]
         : []),
     ];
   });
   const spans: Span[] = [];
   const failing = new Map<string, { since: Micros; sender: string }>();
   const newestAnswered = new Map<string, Micros>();
-  for (const { one, at, isAnswer } of events.sort((a, b) => a.at - b.at)) {
-    const { request, dueAt } = one;
+  for (const { due, at, isAnswer } of events.sort((a, b) => a.at - b.at)) {
+    const { request, dueAt } = due;
     const stream = streamOf(request);
     const sender = `${request.client} ${request.op.f === 'read'}`;
     const newest = newestAnswered.get(stream) ?? -1;
@@ -109,7 +109,9 @@ export function alertsOf(
   ): Signal => {
     const failed = recent(all.flatMap((request) => failedAt(request) ?? []));
     const known = recent(
-      all.flatMap((request) => failedAt(request) ?? (request.state === 'waiting' ? [] : request.settledAt)),
+      all.flatMap(
+        (request) => failedAt(request) ?? (request.state === 'waiting' ? [] : request.settledAt),
+      ),
     );
     const failing = during(failingSpans(all, failedAt));
     return {

@@ -69,10 +69,15 @@ export class Baseline {
     for (const { id, deadline } of sent())
       while (simulation.operation(id)!.outcome === null && simulation.now <= deadline)
         simulation.runUntil(simulation.now + SECOND);
-    const answers = sent().filter((request) => isServed(request) && request.finishedAt <= request.deadline);
+    const answers = sent().filter(
+      (request) => isServed(request) && request.finishedAt <= request.deadline,
+    );
     return new Map(
       Array.from(group(answers, originOf), ([origin, own]) => {
-        const latencies = Float64Array.from(own, (request) => request.finishedAt - request.invokedAt).sort();
+        const latencies = Float64Array.from(
+          own,
+          (request) => request.finishedAt - request.invokedAt,
+        ).sort();
         return [origin, nearestRankQuantile(latencies, 0.99)!];
       }),
     );

@@ -110,7 +110,9 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   });
   // Prefer adding clients to speeding them up. A client sends one request at a time, so it can be sped up only if the
   // gap between its requests still exceeds its timeout.
-  const fits = faster.every((client) => !('workload' in client) || client.workload.gapMin > client.deadline);
+  const fits = faster.every(
+    (client) => !('workload' in client) || client.workload.gapMin > client.deadline,
+  );
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
     (fits ? withFields(run, { clients: faster }) : null)

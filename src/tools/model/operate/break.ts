@@ -90,7 +90,9 @@ function drawFaults(
   const partitions = [
     ...cuts.filter(({ oneWay }) => !oneWay).map((cut) => cut.fibres),
     ...around.map((place) =>
-      cutOff(scenario, [place], span).flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : [])),
+      cutOff(scenario, [place], span).flatMap((fault) =>
+        fault.kind === 'cut' ? fault.fibres : [],
+      ),
     ),
   ].filter(({ length }) => length > 0 && length <= most);
   const faults = new Map<string, Fault>();
@@ -178,7 +180,8 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 
 const sentIn = ({ requests, unsentRequests }: Incident): number => requests - unsentRequests;
 
-const clientOf = (intervention: Intervention): string => ('client' in intervention ? intervention.client : '');
+const clientOf = (intervention: Intervention): string =>
+  'client' in intervention ? intervention.client : '';
 
 /**
  * Shrinks a failing run to fewer requests and fewer, shorter faults.
@@ -244,7 +247,8 @@ function lossIn(table: SurvivalTable): BreakFinding | null {
   const { timeline, duration: until } = run.scenario as Scenario;
   const to = timeline.find(({ kind }) => /heal|restart|resume|unblock/.test(kind))?.at ?? until;
   const faults = timeline.flatMap(({ at: from, ...event }): Fault[] => {
-    if (event.kind === 'cut') return event.fibres.map((target) => ({ kind: 'cut', target, from, to }));
+    if (event.kind === 'cut')
+      return event.fibres.map((target) => ({ kind: 'cut', target, from, to }));
     return event.kind === 'crash' || event.kind === 'pause'
       ? [{ kind: event.kind, target: event.host, from, to }]
       : [];

@@ -52,7 +52,9 @@ const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];
 const REPAIRS = ['heal', 'restart', 'unblock', 'release', 'resume'];
 
 /** Returns true if the intervention sets a link's loss or delay, or a disk's delay. */
-const isCondition = (intervention: Intervention): intervention is Extract<Intervention, { kind: 'set' }> =>
+const isCondition = (
+  intervention: Intervention,
+): intervention is Extract<Intervention, { kind: 'set' }> =>
   intervention.kind === 'set' && /^(fibres|hosts)\./.test(intervention.path);
 
 export const beginsFault = (intervention: Intervention): boolean =>

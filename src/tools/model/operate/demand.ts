@@ -69,7 +69,10 @@ export function dueRequestsOf(simulation: Simulation): DueRequest[] {
   };
   return [
     ...simulation.history.map((operation) =>
-      timed(operation, operation.outcome === null ? 'waiting' : isServed(operation) ? 'answered' : 'unanswered'),
+      timed(
+        operation,
+        operation.outcome === null ? 'waiting' : isServed(operation) ? 'answered' : 'unanswered',
+      ),
     ),
     ...Array.from({ length: log.skipped.length }, (_, at) =>
       timed(log.skipped.at(at)!, 'unanswered'),

@@ -77,8 +77,10 @@ function explains(
     return raisedAt - watch.ticks[raisedAt / TICK]!.replicationLag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
   return due.some((dueRequest) => {
-    const hasMissed = dueRequest.failedOrOverdueAt !== null && isBetween(dueRequest.failedOrOverdueAt);
-    const isStalled = name === 'outage' && dueRequest.dueAt < raisedAt && dueRequest.settledAt > raisedAt - TICK;
+    const hasMissed =
+      dueRequest.failedOrOverdueAt !== null && isBetween(dueRequest.failedOrOverdueAt);
+    const isStalled =
+      name === 'outage' && dueRequest.dueAt < raisedAt && dueRequest.settledAt > raisedAt - TICK;
     if (!hasMissed && !isStalled) return false;
     const reason = reasonAt(watch, dueRequest, raisedAt);
     return reason.startsWith('queue-') ? isOfHost : !WITHOUT_FAULT.has(reason);

@@ -78,8 +78,8 @@ export function longestDowntime(
     const isHit = hasFailed(request);
     if (!isHit && request.state === 'waiting') return [];
     const since = isHit ? countedSince(watch, request, excluded) : request.dueAt;
-    const [invokedAt, finishedAt] =
-      since === null ? [request.dueAt, request.dueAt] : [since, request.waitedUntil];
+    const invokedAt = since ?? request.dueAt;
+    const finishedAt = since === null ? request.dueAt : request.waitedUntil;
     return {
       place,
       service,

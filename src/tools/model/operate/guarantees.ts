@@ -56,7 +56,9 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
       [`${id} throughout`, isOverridden ? [] : inMode(mode)],
     ] as const;
   });
-  const invariants = (scenario.invariants ?? []).filter((invariant) => isPromised(invariant, simulation));
+  const invariants = (scenario.invariants ?? []).filter((invariant) =>
+    isPromised(invariant, simulation),
+  );
   return { ...Object.fromEntries(scopes), invariants: invariants.map(({ name }) => name) };
 }
 

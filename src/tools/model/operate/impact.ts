@@ -145,7 +145,8 @@ export function impactOf(
       };
     })
     .filter(({ requests, overdue, longestOutage }) => requests + overdue + longestOutage > 0);
-  const total = (of: (site: SiteImpact) => number) => sites.reduce((sum, site) => sum + of(site), 0);
+  const total = (of: (site: SiteImpact) => number) =>
+    sites.reduce((sum, site) => sum + of(site), 0);
   const countOf = (kind: IncidentClass): number =>
     causes.reduce((sum, cause) => sum + (cause.class === kind ? sizeOf(cause) : 0), 0);
   const unanswered = total((site) => site.unanswered.length + site.notSent);

@@ -201,7 +201,10 @@ function harmfulPromotionsOf(
   });
   const all = asked.filter((promotion) => done.includes(promotion));
   const splitting = primaries.splitBrains.map(({ service, hosts, since }) =>
-    all.findLast((promotion) => promotion.service === service && hosts.includes(promotion.host) && promotion.at <= since),
+    all.findLast(
+      (promotion) =>
+        promotion.service === service && hosts.includes(promotion.host) && promotion.at <= since,
+    ),
   );
   const losing = new Set(
     lostWrites

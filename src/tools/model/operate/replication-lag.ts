@@ -40,7 +40,9 @@ function targetOf(running: readonly ReplicaView[]): CatchUpTarget['isReached'] {
   return (replica) => {
     const held = versionsOn(replica);
     return wanted.every(
-      (version) => !replica.protocol.responsible(replica.state!, version.key) || covers(held(version.key), version),
+      (version) =>
+        !replica.protocol.responsible(replica.state!, version.key) ||
+        covers(held(version.key), version),
     );
   };
 }
@@ -68,7 +70,9 @@ export class LagSampler implements RunObserver {
       const isReached = targetOf(running);
       // A replica counts as lagging while other replicas hold hints (undelivered writes) for it.
       const hinted = new Set(
-        running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((hint) => hint.owner)),
+        running.flatMap(({ protocol, state }) =>
+          protocol.hintsFor(state!).map((hint) => hint.owner),
+        ),
       );
       const targets = (this.targets[running[0]!.service] ??= new Map<Slot, CatchUpTarget[]>());
       for (const replica of running) {

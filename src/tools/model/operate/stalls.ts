@@ -40,7 +40,8 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     for (; next < requests.length && requests[next]!.dueAt <= end; next++) {
       const dueRequest = requests[next]!;
       due.push(dueRequest);
-      if (!outstanding || dueRequest.waitedUntil > outstanding.waitedUntil) outstanding = dueRequest;
+      if (!outstanding || dueRequest.waitedUntil > outstanding.waitedUntil)
+        outstanding = dueRequest;
     }
     const since = Math.max(previous, due[0]?.dueAt ?? Infinity);
     previous = end;

@@ -107,7 +107,8 @@ export class Suspicions implements RunObserver {
     if (own !== null || !this.lastLeaderOf.has(by)) return own;
     // The follower can still reach the leader that it suspects. Check whether a fault made that leader step down.
     const stepDown = this.all.findLast(
-      (suspicion) => suspicion.observer === of && suspicion.suspect === null && suspicion.since >= silentSince,
+      (suspicion) =>
+        suspicion.observer === of && suspicion.suspect === null && suspicion.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }

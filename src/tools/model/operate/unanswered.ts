@@ -199,14 +199,18 @@ export function whyWithinReach(watched: RunObservers, record: OperationRecord): 
   if (isLimit(record)) return 'limit';
   const slot = slotOf(watched, record);
   const involved = [slot, ...calls.map(([, callee]) => callee)];
-  const services = [...new Set(involved.map((replica) => connectivity.world.slots[replica]!.service))];
+  const services = [
+    ...new Set(involved.map((replica) => connectivity.world.slots[replica]!.service)),
+  ];
   const hadFault = (messageFault: MessageFault, since = from): boolean =>
     services.some((service) => evidence.hadMessageFault(service, messageFault, since, to));
   const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
   const epochs = connectivity.during(from, to);
   const isLeaderless = (service: number): boolean => {
     const { slots } = connectivity.world.services[service]!;
-    const elects = slots.some((replica) => (simulation.facts(replica)?.role ?? 'member') !== 'member');
+    const elects = slots.some(
+      (replica) => (simulation.facts(replica)?.role ?? 'member') !== 'member',
+    );
     return (
       elects && epochs.some(({ leaders }) => !leaders.some((leader) => slots.includes(leader)))
     );

@@ -194,7 +194,8 @@ function siteLossAnswerOf(
     .sort((a, b) => outageOf(b) - outageOf(a));
   const answer =
     worst && outageOf(worst) > limit ? 'no' : worst && row!.coversAllData ? 'yes' : 'unknown';
-  const run = runs.find((candidate) => candidate.failureTargets[0] === worst?.failure.sites[0]) ?? null;
+  const run =
+    runs.find((candidate) => candidate.failureTargets[0] === worst?.failure.sites[0]) ?? null;
   const value = worst?.writing === 'continues' ? worst.resumesAfter : null;
   return { name: 'site-loss', answer, run, value, limit };
 }

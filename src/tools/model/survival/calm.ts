@@ -47,7 +47,10 @@ export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
 const OFF_MAX = 32;
 
 /** Returns the run without some of its interventions and timeline entries; null if the rest is invalid without them. */
-export function withoutEvents(given: Run, isDropped: (intervention: Intervention) => boolean): Calm | null {
+export function withoutEvents(
+  given: Run,
+  isDropped: (intervention: Intervention) => boolean,
+): Calm | null {
   const run = {
     ...given,
     interventions: given.interventions.filter((intervention) => !isDropped(intervention)),

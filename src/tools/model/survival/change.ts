@@ -74,7 +74,8 @@ function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candid
   const layoutsOf = ({ run: base, settings }: Candidate): Candidate[] => {
     const written = writtenScenario(base);
     if (!written.ok) return [];
-    const [near, tolerant] = [true, false].map((is) => withTolerantLayout(written.value, goal, is));
+    const near = withTolerantLayout(written.value, goal, true);
+    const tolerant = withTolerantLayout(written.value, goal, false);
     const cabled = withMoreCables(tolerant?.scenario ?? written.value);
     return [near ?? [], tolerant ?? [], cabled].flat().flatMap((layout) => {
       const { scenario: next, ...change } = { ...tolerant, ...layout };

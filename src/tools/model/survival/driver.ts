@@ -176,7 +176,9 @@ export class ProbeDriver {
       return [{ kind: 'move', at, client, host }, request];
     });
     this.apply(requests);
-    for (const probe of this.probes.filter((candidate) => this.isApart?.(candidate, this.coordinatorOf(candidate)))) {
+    for (const probe of this.probes.filter((candidate) =>
+      this.isApart?.(candidate, this.coordinatorOf(candidate)),
+    )) {
       const last = this.simulation.operations.ofClient(this.indexes.get(probe.client.id)!).at(-1);
       if (last?.invokedAt !== at) continue;
       const serves = { client: probe.client.id, operation: ordinalOf(last.id) };

@@ -91,9 +91,11 @@ export function lossWindowOf(simulation: Simulation, doomed: readonly string[]):
   const shipping = Object.values(simulation.scenario.services).map(
     ({ raft }) => raft?.shipEvery ?? {},
   );
-  const longest = 120 * SECOND + Math.max(0, ...shipping.flatMap((intervals) => Object.values(intervals)));
+  const longest =
+    120 * SECOND + Math.max(0, ...shipping.flatMap((intervals) => Object.values(intervals)));
   const spared = simulation.clone();
-  for (let [wait, most] = [1000, 1]; ; wait = Math.ceil(1.2 * wait)) {
+  let most = 1;
+  for (let wait = 1000; ; wait = Math.ceil(1.2 * wait)) {
     const { writes, window } = heldOnlyBy(spared, doomed);
     most = Math.max(most, window);
     if (writes.length === 0 || most > longest) return most;

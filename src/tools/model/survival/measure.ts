@@ -110,7 +110,8 @@ function standInsFor(
   const reached = ({ coordinators, client }: Probe): number[] =>
     coordinators.map((host) => reach.distance(client.site, host)).filter(Number.isFinite);
   const size = ({ place }: Probe): number => places.find(({ id }) => id === place)!.hosts.length;
-  const rank = (probe: Probe) => (probe.isLocal ? size(probe) : reached(probe).reduce((a, b) => a + b, 0));
+  const rank = (probe: Probe) =>
+    probe.isLocal ? size(probe) : reached(probe).reduce((a, b) => a + b, 0);
   return all
     .filter(
       ({ place, group }) =>
@@ -393,7 +394,8 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
     probedServicesOf(first.simulation, log).length === Object.keys(scenario.services).length;
   return {
     ...row,
-    coversAllData: coversAllData && reachesAll && !trials.flat().some((trial) => trial.wasExhausted),
+    coversAllData:
+      coversAllData && reachesAll && !trials.flat().some((trial) => trial.wasExhausted),
     writeLatency: late
       ? Math.max(...trials.flat().map(({ wait }) => wait))
       : working.calm.slowestWrite(),

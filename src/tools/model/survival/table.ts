@@ -200,7 +200,9 @@ export const familiesOfGoal = (goal: FailureFamily): FailureFamily[] =>
   );
 
 export const goalStatusOf = (table: SurvivalTable, goal = DEFAULT_GOAL): RequirementStatus =>
-  overallStatusOf(familiesOfGoal(goal).map((family) => ({ status: familyStatusOf(table, family) })));
+  overallStatusOf(
+    familiesOfGoal(goal).map((family) => ({ status: familyStatusOf(table, family) })),
+  );
 
 /**
  * Returns the most important row that was missed. Rows of the goal come first, especially those

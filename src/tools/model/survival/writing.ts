@@ -29,7 +29,8 @@ function resumeTimeOf(driver: ProbeDriver, probe: Probe, since: Micros): Micros 
   );
   const resumed = ended.findLast(
     (write, nth) =>
-      (nth > 0 && !wentThrough(ended[nth - 1]!)) || write.finishedAt - write.invokedAt > usual + STALL,
+      (nth > 0 && !wentThrough(ended[nth - 1]!)) ||
+      write.finishedAt - write.invokedAt > usual + STALL,
   );
   return Math.max(0, (resumed?.finishedAt ?? 0) - since);
 }
@@ -102,7 +103,9 @@ export function writingOf(
     const isPeer = ({ group }: Probe): boolean => group === probe.group;
     const { voters, reached, isLeaderless, hasQuorum } = quorumViewOf(driver, probe);
     if (isLeaderless && hasQuorum) return false;
-    const silent = placesOf(driver.probes.filter((other) => isPeer(other) && !writing.includes(other)));
+    const silent = placesOf(
+      driver.probes.filter((other) => isPeer(other) && !writing.includes(other)),
+    );
     const isSeparated = voters.some(
       (host) =>
         !driver.reach.down.has(host) &&

@@ -1,3 +1,8 @@
+/**
+ * Draws the random faults and other interventions of a random test run, and the final repair of all
+ * faults.
+ */
+
 import type { Micros } from '../../../engine/model.ts';
 import { MODES } from '../../../engine/protocol/modes.ts';
 import type { Intervention, MessageName, Mode } from '../../../engine/scenario/types.ts';
@@ -24,7 +29,10 @@ function drawKind(dice: SeededRandom, weights: FaultWeights): FaultKind | null {
   return kinds.find(([, weight]) => (left -= weight) < 0)?.[0] ?? null;
 }
 
-/** Crashes one host, or all as in a power failure. Often restarts them before peers can notice. */
+/**
+ * Crashes one host, or all hosts as in a power failure. It often restarts them before their peers
+ * can notice.
+ */
 function drawCrash(dice: SeededRandom, { hosts }: FaultTargets, at: number): Intervention[] {
   const down = dice.chance(20) ? hosts : [dice.oneOf(hosts)];
   const back = at + dice.between(1, dice.oneOf([10, 50, 700])) * MS;
@@ -149,8 +157,8 @@ export function drawModeSwitches(
 }
 
 /**
- * Message faults target only this many of a client's first operations. Even the slowest client finishes these before
- * the faults are repaired.
+ * The number of each client's first operations that message faults can target. Even the slowest
+ * client finishes that many before the faults are repaired.
  */
 const OPERATIONS = 22;
 /** The classes of message that replicas send to each other. */

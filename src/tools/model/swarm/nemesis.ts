@@ -30,7 +30,10 @@ function partition(dice: SeededRandom, hosts: readonly string[], at: Micros): In
   return pairs.length === 0 ? [healed] : [healed, { kind: 'block', at, pairs }];
 }
 
-/** Until `end`, adds a random partition after each election, and whenever `patience` elapses without an election. */
+/**
+ * Returns the run's timeline with added partitions. Until `end`, a random partition follows each
+ * election, and also each period of `patience` without an election.
+ */
 export function withNemesis(
   run: Run & { readonly scenario: Scenario },
   dice: SeededRandom,

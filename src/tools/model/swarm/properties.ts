@@ -18,7 +18,7 @@ export const SWARM_PROPERTIES: readonly SwarmProperty[] = [
   ...TENDERMINT_PROPERTIES,
 ];
 
-/** The correctness properties that this scenario's configuration guarantees. */
+/** Returns the correctness properties that this scenario's configuration guarantees. */
 export function applicableProperties(scenario: Scenario): {
   properties: readonly SwarmProperty[];
   conditions: SwarmConditions;

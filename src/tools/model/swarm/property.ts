@@ -1,4 +1,8 @@
-/** Properties checked on random runs. `given` says whether a property applies, and `holds` whether it holds. */
+/**
+ * The types of the correctness properties that are checked on random test runs. A property's
+ * `given` decides whether it applies to a run's settings and faults, and `holds` checks it on the
+ * simulated run.
+ */
 import type { ResolvedService } from '../../../engine/scenario/presets.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
@@ -43,7 +47,10 @@ export function propertiesFor(protocol: string) {
   return { safety: builder('safety'), liveness: builder('liveness') };
 }
 
-/** True if no operation invoked after recovery failed or timed out. A declined payment counts as answered. */
+/**
+ * Returns true if no operation that began after the recovery failed or timed out. A declined
+ * payment counts as answered.
+ */
 export const answeredAfterRecovery = ({ simulation }: SwarmObservation): boolean =>
   simulation.history.every(
     ({ invokedAt, outcome }) =>

@@ -1,4 +1,7 @@
-/** Removes groups of items, largest first, for as long as `stillFails` holds. Calls it at most `most` times. */
+/**
+ * Shrinks a failing list by removing groups of items, largest first, and keeping each removal after
+ * which `stillFails` is true. It calls `stillFails` at most `most` times.
+ */
 export function shrinkList<Item>(
   all: readonly Item[],
   stillFails: (items: readonly Item[]) => boolean,

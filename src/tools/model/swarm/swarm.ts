@@ -1,3 +1,9 @@
+/**
+ * The entry point of swarm testing. Each seed generates a random system with random faults
+ * (`draw.ts`), which is simulated and checked against the properties that its settings guarantee
+ * (`properties.ts`). A failing run can then be shrunk to the few faults that it needs.
+ */
+
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import { agreesOnBlocks } from '../../../engine/scenario/presets.ts';
@@ -21,7 +27,10 @@ export interface SwarmFailure {
   readonly run: SwarmRun;
 }
 
-/** The first property that the run violates (safety before liveness), or null. `only` selects one to check. */
+/**
+ * Simulates the run and returns the first property that it violates (safety before liveness), or
+ * null. If `only` is given, just the property with that name is checked.
+ */
 export function firstViolatedProperty(
   run: SwarmRun,
   only?: string,
@@ -92,7 +101,10 @@ export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   return shrinkFaults(run, brokenAt, stillFails, most);
 }
 
-/** Removes faults from a run that fails at `brokenAt`, for as long as `stillFails` holds. The final repair stays. */
+/**
+ * Shrinks a run that fails at `brokenAt` by removing faults as long as `stillFails` is true. The
+ * final repair of all faults is always kept.
+ */
 export function shrinkFaults(
   run: SwarmRun,
   brokenAt: Micros,
@@ -106,7 +118,7 @@ export function shrinkFaults(
     ...run,
     scenario: { ...whole, timeline: [...faults, ...repair] },
   });
-  // Faults after the violation cannot have caused it.
+  // Drop the faults after the violation at once, because they cannot have caused it.
   const faults = whole.timeline.filter(({ at }) => at < repairedAt && at <= brokenAt);
   return runOf(shrinkList(faults, (fewer) => stillFails(runOf(fewer)), most));
 }

@@ -1,4 +1,7 @@
-/** Changes a typed history by rewriting its text. */
+/**
+ * Edits a history in textbook notation by rewriting its text, for example when the user drags an
+ * operation.
+ */
 import type { TextbookHistory, TextbookOperation } from './history.ts';
 import { UNTIMED, parseTextbookHistory } from './parse.ts';
 import { marginOf, operationText, printTextbookHistory } from './print.ts';
@@ -8,10 +11,10 @@ export type Grip = 'whole' | 'start' | 'end';
 
 export interface Move {
   readonly process: string;
-  /** The operation's position among those of its process, which a move never changes. */
+  /** The operation's index among the operations of its process. A move never changes that order. */
   readonly position: number;
   readonly grip: Grip;
-  /** A negative number moves to the left. */
+  /** The distance to move, in text columns. A negative number moves to the left. */
   readonly columns: number;
 }
 
@@ -23,7 +26,10 @@ const startingAt = (operation: TextbookOperation, start: number): TextbookOperat
   end: start + widthOf(operation),
 });
 
-/** A moved operation pushes its neighbours along. It stops at the left margin, and stays as wide as its text. */
+/**
+ * Returns one process's operations after the move. The moved operation pushes its neighbours along.
+ * No operation can pass the left margin, or become narrower than its text.
+ */
 function movedLane(lane: readonly TextbookOperation[], move: Move, margin: number) {
   const { position, grip, columns } = move;
   const operation = lane[position]!;
@@ -45,9 +51,10 @@ function movedLane(lane: readonly TextbookOperation[], move: Move, margin: numbe
   return result;
 }
 
-/** The text of `history` after a move. */
+/** Returns the text of `history` after a move. */
 export function textAfterMove(history: TextbookHistory, move: Move): string {
-  // The printer's spelling may be wider than the user's, so the move is made among the columns of the printed text.
+  // Print and parse the history first, so that the move uses the columns of the printed text. The
+  // printer's spelling may be wider than the user's.
   const reread = parseTextbookHistory(printTextbookHistory(history));
   const printed = reread.ok ? reread.value : history;
   const operations = printed.processes.flatMap((process) => {

@@ -18,12 +18,13 @@ const LIMITS: Partial<Record<TextbookProblem['kind'], number>> = {
 };
 
 export interface ExplainedProblem extends TextbookProblem {
-  /** A line that is written correctly. */
+  /** An example of a correctly written line. */
   readonly example: string;
   /** The limit that the history exceeds, or 0 for other problems. */
   readonly limit: number;
 }
 
+/** Adds an example and the relevant limit to a parse error, for its error message. */
 export const withExample = (problem: TextbookProblem): ExplainedProblem => ({
   ...problem,
   example: EXAMPLES[problem.kind] ?? PLAIN,

@@ -5,7 +5,7 @@ export interface TextbookOperation {
   readonly process: string;
   readonly kind: 'read' | 'write';
   readonly key: string;
-  /** The value as it was typed. Null for a read of NIL. */
+  /** The value as the user typed it, or null for a read of NIL. */
   readonly value: string | null;
   /** The operation occupies the columns from `start` up to, but not including, `end`. */
   readonly start: number;
@@ -18,11 +18,14 @@ export interface TextbookOperation {
 
 export interface TextbookHistory {
   readonly processes: readonly string[];
-  /** These are sorted by `start`. */
+  /** The operations of all processes, sorted by `start`. */
   readonly operations: readonly TextbookOperation[];
   /** The initial values that the text states. */
   readonly initial: ReadonlyMap<string, string | null>;
-  /** False if only each process's own order counts, and the columns say nothing about real time. */
+  /**
+   * True if the columns represent real time. If it is false, only the order within each process
+   * counts.
+   */
   readonly isTimed: boolean;
   /** The comments of the text, each with its `#` or `//`. */
   readonly comments?: readonly string[];
@@ -33,9 +36,11 @@ export const keysOf = ({ operations }: TextbookHistory): string[] => [
 ];
 
 /**
- * The value that `key` has before any write, or null for NIL. Books often start from 0 without saying so. So a key
- * without a stated initial value starts at 0 if somebody reads a 0 before anybody writes one. `isAssumed` is then true, and
- * the caller must tell the user.
+ * Returns the value that `key` has before any write, or null for NIL.
+ *
+ * Books often start from 0 without saying so. So a key without a stated initial value starts at 0
+ * if a read returns 0 before any write of 0. `isAssumed` is then true, and the caller must tell the
+ * user.
  */
 export function initialValueOf(history: TextbookHistory, key: string) {
   const stated = history.initial.get(key);
@@ -48,15 +53,18 @@ export function initialValueOf(history: TextbookHistory, key: string) {
   return { value: isAssumed ? '0' : null, isAssumed };
 }
 
-/** The keys whose initial value of 0 is assumed. */
+/** Returns the keys whose initial value is assumed to be 0. */
 export const assumedZeroKeys = (history: TextbookHistory): string[] =>
   keysOf(history).filter((key) => initialValueOf(history, key).isAssumed);
 
-/** The value that an operation wrote or read. A read of NIL is a read of the initial value, whatever that is. */
+/**
+ * Returns the value that an operation wrote or read. A read of NIL counts as a read of the key's
+ * initial value.
+ */
 export const valueOf = (history: TextbookHistory, { key, value }: TextbookOperation) =>
   value ?? initialValueOf(history, key).value;
 
-/** True if `earlier` ended before `later` began, as far as the history says. */
+/** Returns true if the history shows that `earlier` ended before `later` began. */
 export function precedes(
   { isTimed }: Pick<TextbookHistory, 'isTimed'>,
   earlier: TextbookOperation,
@@ -66,7 +74,7 @@ export function precedes(
   return isComparable && !earlier.isOpen && earlier.end <= later.start;
 }
 
-/** The history in the form that the checkers take. Its operations have the same order as those of `history`. */
+/** Converts the history to the checkers' format, keeping the order of its operations. */
 export function recordedHistoryOf(history: TextbookHistory, id: string): RecordedHistory {
   const timed = history.operations.flatMap((operation) => {
     const { process, kind, key, start, end, isOpen } = operation;
@@ -78,7 +86,8 @@ export function recordedHistoryOf(history: TextbookHistory, id: string): Recorde
       key,
       value: kind === 'read' && type === 'invoke' ? null : value,
     });
-    // An operation that ends in the column in which another starts comes first.
+    // Double the times and delay each start by one, so that an operation which ends in the column
+    // where another starts is ordered first.
     return [
       { time: 2 * start + 1, event: event('invoke') },
       { time: 2 * end, event: event(isOpen ? 'info' : 'ok') },

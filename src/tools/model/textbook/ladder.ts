@@ -4,7 +4,10 @@ import type { Ladder, LadderOperation } from '../ladder/types.ts';
 import { initialValueOf, valueOf } from './history.ts';
 import type { TextbookHistory, TextbookOperation } from './history.ts';
 
-/** The writes of the value that `read` returned. The last one that began before the read ended is the likeliest. */
+/**
+ * Returns the indices of the writes that could have produced the value of `read`, most likely
+ * first. The most likely is the last write that began before the read ended.
+ */
 function sourcesOf(history: TextbookHistory, read: TextbookOperation): number[] {
   const value = valueOf(history, read);
   const writes = history.operations.flatMap((write, index) =>
@@ -18,7 +21,10 @@ function sourcesOf(history: TextbookHistory, read: TextbookOperation): number[] 
   ];
 }
 
-/** The ladder's operations are indices into `history.operations`, and its sessions into `history.processes`. */
+/**
+ * Checks a textbook history against every consistency model. In the result, operations are indices
+ * into `history.operations`, and sessions are indices into `history.processes`.
+ */
 export function ladderOfTextbook(history: TextbookHistory): Ladder {
   const operations = history.operations.map((operation): LadderOperation => ({
     session: history.processes.indexOf(operation.process),

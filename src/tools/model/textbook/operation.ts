@@ -1,11 +1,14 @@
-/** Reads one operation in any of the spellings that books and exams use. */
+/**
+ * Parses a single read or write in any of the notations that textbooks and exams use, such as
+ * `W(x)a` or `read x -> 1`.
+ */
 
 export interface SpelledOperation {
   readonly kind: 'read' | 'write';
-  /** The process, if the operation names it, as `w1(x, a)` does. */
+  /** The number of the process, if the operation includes it, as `w1(x, a)` does. */
   readonly processNumber: string | undefined;
   readonly key: string;
-  /** Undefined if the text gives none. */
+  /** The value as it was typed, or undefined if the text has none. */
   readonly value: string | undefined;
   readonly length: number;
 }
@@ -21,7 +24,7 @@ const NEXT_OPERATION = String.raw`(?:${LONG_VERB}|wr|rd|w|r)(?:_?\d+)? ?[([]|(?:
 const AFTER_BRACKET = String.raw`(?:${ARROW}| (?!${NEXT_OPERATION}))?`;
 const ACKNOWLEDGED = String.raw`(?:${ARROW}(?:ok|ack|done)\b)?`;
 
-/** The first pattern that matches counts. */
+/** The supported notations. They are tried in order, and the first match is used. */
 const SPELLINGS = [
   // w(x, 1) and W[x=1]
   String.raw`${VERB} ?[([] *${KEY} *(?:,|${ARROW}) *${VALUE} *[)\]]${ACKNOWLEDGED}`,
@@ -40,7 +43,7 @@ const SPELLINGS = [
 const REPLY = /^(?:ok|ack|done)$/i;
 const DEFAULT_KEY = 'x';
 
-/** Null if no operation starts at `column`. */
+/** Parses the operation that starts at `column`, or returns null if there is none. */
 export function operationAt(line: string, column: number): SpelledOperation | null {
   for (const spelling of SPELLINGS) {
     spelling.lastIndex = column;
@@ -61,13 +64,15 @@ export function operationAt(line: string, column: number): SpelledOperation | nu
   return null;
 }
 
-/** The value without its quotes, or null if it is one of the words for nothing. */
+/**
+ * Returns the value without its quotes, or null if it is a word for no value, such as NIL or null.
+ */
 export function plainValue(spelled: string): string | null {
   if (/^["'“‘]/.test(spelled)) return spelled.slice(1, -1);
   return /^(?:nil|null|none|undefined|[⊥∅])$/i.test(spelled) ? null : spelled;
 }
 
-/** A value as `operationAt` reads it back. */
+/** Formats a value, with quotes if necessary, so that `operationAt` parses it back unchanged. */
 export function spelledValue(value: string | null): string {
   if (value === null) return 'NIL';
   const isPlain = new RegExp(`^-?${WORD}$`, 'u').test(value) && plainValue(value) === value;
@@ -75,7 +80,7 @@ export function spelledValue(value: string | null): string {
   return value.includes('"') ? `'${value}'` : `"${value}"`;
 }
 
-/** Reads `x = 0` or `x = y = 0`. Null for any other text. */
+/** Parses an assignment such as `x = 0` or `x = y = 0`. Returns null for any other text. */
 export function assignmentIn(text: string): { keys: string[]; value: string } | null {
   const pattern = new RegExp(String.raw`^(?<keys>(?:${WORD} *:?= *)+)${VALUE}$`, 'u');
   const { keys, value } = pattern.exec(text)?.groups ?? {};

@@ -1,13 +1,16 @@
 /**
- * Reads a history in the notation of textbooks:
+ * Parses a history in the notation of textbooks:
  *
  *     P1: W(x)a
  *     P2:        R(x)a  R(x)NIL
  *
- * An operation lasts for the columns that its text occupies. Dashes after it, or brackets or bars around it, make it last longer, and
- * three dots after a write mean that it was never answered. A line such as `initially x = 0` gives initial values, and
- * the line `untimed` says that the columns are not real time. Whatever cannot be read is reported with its line and
- * column, and nothing is skipped except blank lines, comments and rules.
+ * Each line holds one process's operations, and an operation lasts for the columns that its text
+ * occupies. Dashes after an operation, or brackets or bars around it, make it last longer. Three
+ * dots after a write mean that it was never answered. A line such as `initially x = 0` gives
+ * initial values, and the line `untimed` declares that the columns do not represent real time.
+ *
+ * Text that cannot be parsed is reported with its line and column. Nothing is skipped silently,
+ * except blank lines, comments and horizontal rules.
  */
 import type { TextbookHistory, TextbookOperation } from './history.ts';
 import { assignmentIn, operationAt, plainValue } from './operation.ts';
@@ -29,10 +32,10 @@ export interface TextbookProblem {
     | 'key-case'
     | 'not-an-initial-value'
     | `too-many-${keyof typeof TEXTBOOK_LIMITS}`;
-  /** Both are counted from 1. */
+  /** The line of the problem. Like `column`, it is counted from 1. */
   readonly line: number;
   readonly column: number;
-  /** The text at that place. */
+  /** The text at the position of the problem. */
   readonly found: string;
 }
 
@@ -66,8 +69,11 @@ function fail(kind: TextbookProblem['kind'], line: Line, index: number): never {
 const TAB_STOP = 8;
 
 /**
- * If every line of operations has tabs, the text comes from a table, whose columns must line up whatever the lengths of
- * its cells. Otherwise a tab only indents, and goes to the next tab stop as it does on screen.
+ * Splits the text into lines and expands their tabs.
+ *
+ * If every line of operations has tabs, the text is assumed to be pasted from a table, and each
+ * column is padded to its widest cell so that the columns line up. Otherwise a tab advances to the
+ * next tab stop, as it does on screen.
  */
 function linesOf(text: string): Line[] {
   const rows = text
@@ -122,8 +128,10 @@ const skip = (pattern: RegExp, text: string, index: number): number =>
   index + (matchAt(pattern, text, index)?.[0].length ?? 0);
 
 /**
- * Finds whose operation starts at `start`. A number in the operation, as in `w1(x, a)`, names the process unless the
- * line's label does. A bar such as `|--Wx1--|` on a line without a label belongs to a process of that line's own.
+ * Returns the name of the process whose operation starts at `start`. A number in the operation, as
+ * in `w1(x, a)`, names the process unless the line's label has a number, and then the two must
+ * agree. An operation drawn as a bar, such as `|--Wx1--|`, on a line without a label belongs to a
+ * process named after that line.
  */
 function processAt(
   line: Line,
@@ -158,7 +166,8 @@ function operationsOn(line: Line): {
       start = skip(SEPARATOR, text, start + nextLabel[0].length);
       continue;
     }
-    // Dashes before an operation may be its duration, or only the process's time line.
+    // Reject dashes before an operation, because they could mean either its duration or just the
+    // process's time line.
     if (/[-–—─]/.test(text[start]!)) fail('leading-dashes', line, start);
     const at = skip(LEAD, text, start);
     const spelled =
@@ -237,7 +246,10 @@ export function parseTextbookHistory(text: string): ParsedTextbook {
   }
 }
 
-/** True if the first line that counts begins as a line of this notation does. The text may still have a problem. */
+/**
+ * Returns true if the first significant line of the text looks like textbook notation. The text may
+ * still fail to parse.
+ */
 export function looksLikeTextbook(text: string): boolean {
   const lines = linesOf(text.slice(0, TEXTBOOK_LIMITS.characters));
   const first = lines.find((line) => !isIgnored(line.text))?.text ?? '';

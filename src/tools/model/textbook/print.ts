@@ -1,17 +1,18 @@
 import type { TextbookHistory, TextbookOperation } from './history.ts';
 import { spelledValue } from './operation.ts';
 
-/** An operation as Tanenbaum and van Steen write it, such as `W(x)a`. */
+/** Formats an operation in the notation of Tanenbaum and van Steen, such as `W(x)a`. */
 export const operationText = ({ kind, key, value }: TextbookOperation): string =>
   `${kind === 'read' ? 'R' : 'W'}(${key})${spelledValue(value)}`;
 
-/** The first column in which a printed operation can start. */
+/** Returns the first column in which a printed operation can start, after the processes' labels. */
 export const marginOf = ({ processes }: TextbookHistory): number =>
   Math.max(...processes.map(({ length }) => length)) + 2;
 
 /**
- * Writes a history so that reading it back gives the same operations in the same order of real time. An operation keeps
- * its columns if its text fits there. Otherwise everything from its end onwards moves to the right.
+ * Formats a history so that parsing the text gives the same operations in the same real-time order.
+ * An operation keeps its columns if its text fits there. Otherwise everything from its end onwards
+ * moves to the right.
  */
 export function printTextbookHistory(history: TextbookHistory): string {
   const { processes, operations, initial, isTimed, comments = [] } = history;
@@ -44,10 +45,13 @@ export function printTextbookHistory(history: TextbookHistory): string {
   ].join('\n');
 }
 
-/** A period in which no process does anything is shortened to this many columns. */
+/** The number of columns to which a period without any operation is shortened. */
 const GAP = 2;
 
-/** Writes a history without its long idle stretches. The order of real time stays as it is. */
+/**
+ * Formats a history with its long idle periods shortened. The real-time order of the operations
+ * does not change.
+ */
 export function textWithoutGaps(history: TextbookHistory): string {
   let busyUntil = marginOf(history) - GAP;
   let shift = 0;

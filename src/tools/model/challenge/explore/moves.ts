@@ -202,7 +202,9 @@ export function ask(
   const { simulation, faults } = execution;
   const { clients, hosts } = simulation.scenario;
   const isBusy = (client: number): boolean =>
-    simulation.history.some((operation) => operation.client === client && operation.outcome === null) ||
+    simulation.history.some(
+      (operation) => operation.client === client && operation.outcome === null,
+    ) ||
     faults.steps.some(
       ([first]) =>
         first!.at > simulation.now &&

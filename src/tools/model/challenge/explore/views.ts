@@ -43,7 +43,9 @@ const SIZE_MAX = 3;
 
 function fieldsOf(json: string): Fields {
   const numbers: [string, number][] = [];
-  let [labels, detail, log]: [string, string, unknown[]] = ['', '', []];
+  let labels = '';
+  let detail = '';
+  let log: unknown[] = [];
   const visit = (value: unknown, path: string, depth: number): void => {
     if (isLabel(value)) labels += value;
     else if (typeof value === 'boolean') detail += value ? 't' : 'f';

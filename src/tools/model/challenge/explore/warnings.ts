@@ -77,7 +77,10 @@ const canLoseCommitted = (all: Replicas, confirmed: Confirmed): boolean =>
     all,
     (candidate, committer) =>
       mattersIfLost(candidate, committer, confirmed) &&
-      holdsForMost(all, (voter) => isAsUpToDate(candidate, voter) && !lacksCommitted(candidate, voter)),
+      holdsForMost(
+        all,
+        (voter) => isAsUpToDate(candidate, voter) && !lacksCommitted(candidate, voter),
+      ),
   );
 
 /**

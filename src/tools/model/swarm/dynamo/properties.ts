@@ -1,3 +1,8 @@
+/**
+ * The safety and liveness properties that random runs check for the Dynamo-style protocol. Most
+ * depend on its settings, so each property's `given` states when it applies, and `holds` checks it.
+ */
+
 import { FIRST_STAMP, compareStamps } from '../../../../engine/causality/stamp.ts';
 import type { Stamp } from '../../../../engine/causality/stamp.ts';
 import { judgeLinearizable } from '../../../../engine/checker/search/judge.ts';
@@ -25,8 +30,8 @@ const dynamoSettings = ({ service }: SwarmConditions): DynamoScenarioSettings =>
   service.settings.dynamo ?? {};
 
 /**
- * True if read-your-writes and monotonic reads held for every client. Skips the other session guarantees, because other
- * clients' writes may arrive out of order.
+ * Returns true if read-your-writes and monotonic reads held for every client. The other session
+ * guarantees are not checked, because other clients' writes may arrive out of order.
  */
 const ownWritesStayed = ({ simulation }: SwarmObservation): boolean =>
   simulation.scenario.clients.every((_, client) => {
@@ -43,7 +48,10 @@ const noSkew = ({ scenario, faults }: SwarmConditions): boolean =>
 const noRetries = ({ scenario }: SwarmConditions): boolean =>
   scenario.clients.every(({ retries = 0 }) => retries === 0);
 
-/** True if no client resends on timeout, so each reply belongs to the client's last attempt. */
+/**
+ * Returns true if no client resends on timeout, so that each reply belongs to the client's last
+ * attempt.
+ */
 const noResends = ({ scenario }: SwarmConditions): boolean =>
   scenario.clients.every(({ retryAfter }) => retryAfter === undefined);
 
@@ -54,7 +62,10 @@ function refusedHadNoEffect({ simulation }: SwarmObservation): boolean {
   });
 }
 
-/** True if, once an update has completed, later reads never return the version that it replaced. */
+/**
+ * Returns true if no read that began after an update completed returned the version that the update
+ * replaced.
+ */
 function replacedWhatTheySaw({ simulation }: SwarmObservation): boolean {
   const replacedAt = new Map<string, number>();
   const named = (key: Key, version: VersionId): string => `${key}/${version}`;
@@ -69,7 +80,10 @@ function replacedWhatTheySaw({ simulation }: SwarmObservation): boolean {
   });
 }
 
-/** For each version, the distinct timestamps that coordinators assigned to it, sorted. */
+/**
+ * Returns, for each version, the distinct timestamps that coordinators assigned to it, in ascending
+ * order.
+ */
 function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, readonly Stamp[]> {
   const dates = new Map<VersionId, readonly Stamp[]>();
   for (const { journal } of replicas) {
@@ -84,11 +98,14 @@ function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, reado
   return dates;
 }
 
-/** True if every write took effect with only one timestamp. A retry that was applied again would add a second one. */
+/**
+ * Returns true if every write took effect with only one timestamp. A retry that was applied again
+ * would add a second timestamp.
+ */
 const tookEffectOnce = ({ simulation }: SwarmObservation): boolean =>
   [...stampsByVersion(simulation).values()].every(({ length }) => length === 1);
 
-/** True if no read returns an older version than a read that completed before it began. */
+/** Returns true if no read returned an older version than a read that completed before it began. */
 function neverWentBack({ simulation }: SwarmObservation): boolean {
   const dates = stampsByVersion(simulation);
   const reads = simulation.history.filter(({ op, outcome }) => op.f === 'read' && outcome === 'ok');
@@ -107,7 +124,7 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
   });
 }
 
-/** True if no read is staler than the bound that it reported. */
+/** Returns true if no read was staler than the bound that it reported. */
 function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
   const dates = stampsByVersion(simulation);
   const answers = simulation.history.filter(({ outcome }) => outcome === 'ok');
@@ -133,7 +150,7 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
     });
 }
 
-/** A sample key's replicas, and the read and write quorums required in each region. */
+/** Returns a sample key's replicas, and the read and write quorums required in each region. */
 function quorumsOf({ service, scenario }: SwarmConditions) {
   const config = resolveDynamoConfig(protocolSetup(service, scenario));
   const { owners } = walkUnder(config, '');
@@ -144,22 +161,25 @@ function quorumsOf({ service, scenario }: SwarmConditions) {
   return { owners, writes: asked(config.write), reads: asked(config.read) };
 }
 
-/** True if every quorum of kind `first` overlaps every quorum of kind `second`. Always false for sloppy quorums. */
+/**
+ * Returns true if every quorum of kind `first` overlaps every quorum of kind `second`. That is
+ * never the case for sloppy quorums.
+ */
 function quorumsIntersect(
   conditions: SwarmConditions,
   first: 'reads' | 'writes',
   second: 'reads' | 'writes',
 ): boolean {
   const { owners, ...asked } = quorumsOf(conditions);
-  const meet = (one: Requirement, other: Requirement): boolean =>
-    fewestShared(one, other, owners.length) > 0;
+  const meet = (quorum: Requirement, other: Requirement): boolean =>
+    fewestShared(quorum, other, owners.length) > 0;
   return (
     conditions.service.quorum === 'strict' &&
-    asked[first].every((one) => asked[second].every((other) => meet(one, other)))
+    asked[first].every((quorum) => asked[second].every((other) => meet(quorum, other)))
   );
 }
 
-/** True if R + W > N, so every read quorum overlaps every write quorum. */
+/** Returns true if every read quorum overlaps every write quorum (R + W > N). */
 const quorumsMeet = (conditions: SwarmConditions): boolean =>
   quorumsIntersect(conditions, 'writes', 'reads');
 
@@ -171,8 +191,9 @@ const canBeMet = (conditions: SwarmConditions): boolean => {
 };
 
 /**
- * True if a missed write is sure to be repaired: by anti-entropy, or by hinted handoff if there is no crash or mode
- * switch, which can lose hints.
+ * Returns true if a replica that missed a write is certain to be repaired. Anti-entropy always
+ * ensures that. Hinted handoff does so only without crashes and mode switches, which can lose
+ * hints.
  */
 const repairs = (conditions: SwarmConditions): boolean => {
   const { antiEntropyInterval = 1, hintedHandoff } = dynamoSettings(conditions);
@@ -181,8 +202,8 @@ const repairs = (conditions: SwarmConditions): boolean => {
 };
 
 /**
- * True if all requests for a key go through the same Paxos group. LOCAL_SERIAL runs a separate group in each region, so
- * it qualifies only if clients send requests to a single region.
+ * Returns true if all requests for a key go through the same Paxos group. LOCAL_SERIAL runs a
+ * separate group in each region, so it qualifies only if clients send requests to a single region.
  */
 function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
   if (service.read !== service.write) return false;
@@ -191,7 +212,10 @@ function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
   return new Set(setup.asked().map((replica) => setup.regions()[replica])).size <= 1;
 }
 
-/** True if the offline checker proves the history linearizable. False if it gives up. */
+/**
+ * Returns true if the offline checker proves the history linearizable, and false if it disproves
+ * that or gives up.
+ */
 function isLinearizable({ simulation }: SwarmObservation): boolean {
   const events: RecordedEvent[] = [];
   for (const record of simulation.history) {

@@ -1,10 +1,15 @@
-/** Turns a random run into one that stresses Paxos. */
+/**
+ * Adapts a random test run so that it stresses Paxos, by making clients contend for the same keys.
+ */
 import type { Micros } from '../../../../engine/model.ts';
 import type { ClientSettings, Scenario } from '../../../../engine/scenario/types.ts';
 import type { SeededRandom } from '../../../../engine/dice.ts';
 
 const MS = 1000;
-/** Client timeout. It lets a proposer lose one Paxos round to each rival, even on the slowest network. */
+/**
+ * The clients' timeout. It is long enough for a proposer to lose one Paxos round to each rival,
+ * even on the slowest network.
+ */
 const PATIENCE: Micros = 4500 * MS;
 /** An initial balance low enough that some payments are declined. */
 const LOW_BALANCE = 60;
@@ -63,7 +68,7 @@ export function withContention(
   const initial = isPoor ? Object.fromEntries(keys.map((key) => [key, LOW_BALANCE])) : main.initial;
   const dynamo = {
     writeTimeout: PATIENCE,
-    // A slow failure detector, so that proposers often talk to acceptors that are gone.
+    // Use a slow failure detector, so that proposers often send to acceptors that are down.
     heartbeat: 400 * MS,
     suspectAfter: 1000 * MS,
     ...(dice.chance(30) && { commitLog: 'periodic' as const }),

@@ -1,4 +1,7 @@
-/** Properties of the longest-chain protocol. Finality of confirmed payments is not one of them. */
+/**
+ * The properties that random runs check for the longest-chain protocol. Finality is not checked,
+ * because the protocol can revert a confirmed payment.
+ */
 import type { Observer, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Key } from '../../../../engine/model.ts';
 import type { LedgerBlock } from '../../../../engine/protocol/blocks.ts';
@@ -40,8 +43,8 @@ export function observeNakamoto(
 }
 
 /**
- * How many of the newest blocks may differ between chains. Without faults, the odds of a deeper fork are under one in a
- * million.
+ * The number of newest blocks that may differ between chains. Without faults, the odds of a deeper
+ * fork are under one in a million.
  */
 const UNSETTLED = 8;
 

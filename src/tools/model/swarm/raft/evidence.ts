@@ -9,7 +9,10 @@ export type RaftEvidence =
   | { readonly kind: 'second-leader'; readonly host: string; readonly term: number }
   /** The host is leader, but its log lacks or has changed the entry committed at `index`. */
   | { readonly kind: 'lacks-committed'; readonly host: string; readonly index: number }
-  /** The host's balance is `held`, but would be `right` if each payment were applied exactly once. */
+  /**
+   * The host's balance is `held`, but it would equal `right` if each payment had been applied
+   * exactly once.
+   */
   | {
       readonly kind: 'taken-twice';
       readonly host: string;

@@ -1,4 +1,12 @@
-/** Checks the five safety properties in Figure 3 of the Raft paper, each time a replica handles an input. */
+/**
+ * Checks the five safety properties in Figure 3 of the Raft paper, each time a replica handles an
+ * input.
+ *
+ * The checks are incremental. A snapshot of each replica from its last observation shows which
+ * entries were appended, committed or applied since. Only those are compared with what all replicas
+ * have shown so far: each term's leader, and the first entry that was seen, committed and applied
+ * at each index.
+ */
 import type { Observer, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../../../engine/model.ts';
 import {
@@ -42,7 +50,7 @@ function same(a: RaftEntry | undefined, b: RaftEntry | undefined): boolean {
   return a.kind !== 'command' || b.kind !== 'command' || a.request.id === b.request.id;
 }
 
-/** True if the log has this entry at `index`, or a snapshot that covers it. */
+/** Returns true if the log has this entry at `index`, or a snapshot that covers it. */
 const holds = (log: Log, index: number, entry: RaftEntry): boolean =>
   index < log.first || same(entry, entryAt(log, index));
 
@@ -55,9 +63,9 @@ export class RaftInvariants {
   private readonly leaderByTerm = new Map<number, ReplicaId>();
   /** The first entry seen at each (index, term), with the term of its predecessor. */
   private readonly firstSeenEntries = new Map<number, { entry: RaftEntry; previousTerm: number }>();
-  /** By log index: the entry, and the term of the leader that committed it. */
+  /** For each log index, the committed entry and the term of the leader that committed it. */
   private readonly committed: { entry: RaftEntry; inTerm: number }[] = [];
-  /** By log index: the first entry that any replica applied there. */
+  /** For each log index, the first entry that any replica applied there. */
   readonly applied: RaftEntry[] = [];
   private readonly lastSnapshots = new Map<ReplicaId, ReplicaSnapshot>();
   /** Current leaders. Their logs must contain every entry committed in an earlier term. */
@@ -129,7 +137,10 @@ export class RaftInvariants {
     return log.length !== state.log.length || entryAt(log, last) !== entryAt(state.log, last);
   }
 
-  /** The first index at which `log` differs from `before`. Compacted entries are committed, so they are skipped. */
+  /**
+   * Returns the first index at which `log` differs from `before`. Compacted entries are committed,
+   * so they are skipped.
+   */
   private firstChangedIndex({ log }: RaftState, before: Log): number {
     const first = Math.max(log.first, before.first);
     let index = Math.max(first, Math.min(before.length, log.length));

@@ -9,13 +9,19 @@ export const isPaying = ({ services }: Pick<Scenario, 'services'>): boolean =>
     Object.values(keys).some(({ kind }) => kind === 'account'),
   );
 
-/** Whether the client finally sees the payment as paid; null if the outcome is still unknown. */
+/**
+ * Returns whether the client finally sees the payment as paid, or null if the outcome is still
+ * unknown.
+ */
 function reportedPaid({ flows }: Simulation, { id, outcome }: OperationRecord): boolean | null {
   const reported = outcome === 'unknown' ? (flows?.inquiry(id)?.outcome ?? null) : outcome;
   return reported === null ? null : reported === 'ok';
 }
 
-/** True if services and clients agree on which payments succeeded, and the balances reflect exactly those payments. */
+/**
+ * Returns true if services and clients agree on which payments succeeded, and the balances reflect
+ * exactly those payments.
+ */
 function paidOnce(simulation: Simulation): boolean {
   const money = moneyIn(simulation);
   if (!money) return false;

@@ -19,7 +19,10 @@ const invariant = (name: string, called: RaftInvariantName): SwarmProperty => ({
   holds: ({ invariants }) => !invariants.broken.some((broken) => broken.invariant === called),
 });
 
-/** Reference model: the balances after applying each command once, skipping retries and abandoned requests. */
+/**
+ * Returns the balances that result from applying each command of the log exactly once, skipping
+ * retries and abandoned requests. This is the reference model for the replicas' balances.
+ */
 export function expectedBalances(
   entries: readonly RaftEntry[],
   initial: Readonly<Record<Key, number>>,
@@ -55,8 +58,9 @@ function appliedOnce(
 }
 
 /**
- * The voters named by the scenario's last membership change. Null if the change may have failed, because a host was
- * down or paused at the time, or a crash or leadership transfer followed.
+ * Returns the voters named by the scenario's last membership change. Returns null if the change may
+ * have failed, because a host was down or paused at the time, or because a crash or leadership
+ * transfer followed.
  */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();
@@ -76,7 +80,9 @@ function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] |
   return voters;
 }
 
-/** True if no membership change is half done and the last requested one took effect. */
+/**
+ * Returns true if no membership change is in progress and the last requested change took effect.
+ */
 function membershipChangeCompleted(
   { simulation }: SwarmObservation,
   conditions: SwarmConditions,
@@ -94,14 +100,16 @@ function membershipChangeCompleted(
 }
 
 /**
- * True if the disks are fast enough to meet the shortest client deadline. A reply needs three disk syncs, and each may
- * wait behind one other sync, so six syncs must fit.
+ * Returns true if the disks are fast enough to meet the shortest client deadline. A reply needs
+ * three disk syncs, and each may wait behind one other sync, so six syncs must fit.
  */
 const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
   const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
   return scenario.hosts.every(({ disk }) => disk?.kind !== 'uniform' || 6 * disk.max < deadline);
 };
-/** False if lease reads are enabled and some host's clock drifts by more than `driftBound`. */
+/**
+ * Returns false if lease reads are enabled and some host's clock drifts by more than `driftBound`.
+ */
 const leasesHold = ({ scenario, service }: SwarmConditions): boolean => {
   const { reads, driftBound = DRIFT_BOUND } = service.settings.raft ?? {};
   const within = scenario.hosts.every(({ clockDrift = 0 }) => Math.abs(clockDrift) <= driftBound);

@@ -19,7 +19,10 @@ export function observeTendermint(
    * Byzantine replica could reuse a block id with different requests.
    */
   const decided: string[] = [];
-  /** By replica: how many of its decided blocks have been checked since it last started. */
+  /**
+   * For each replica, the number of its decided blocks that have been checked since it last
+   * started.
+   */
   const compared = new Map<number, number>();
   const signed = new Map<string, BlockId | null>();
   let last: unknown;
