@@ -1,4 +1,4 @@
-/** The ways into the page. */
+/** The two components that lead to the Homework page from elsewhere in the app. */
 import { loadHomework } from './text/load.ts';
 import { Banner } from '../../ui/kit/banner.tsx';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
@@ -8,6 +8,7 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 import { PageSection } from '../../ui/kit/page.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 
+/** The section of the Teach page that introduces homework and opens the Homework page. */
 export function TeachSection() {
   const { app, language } = useShell();
   const text = useLazy(loadHomework);
@@ -21,6 +22,10 @@ export function TeachSection() {
   );
 }
 
+/**
+ * The banner that leads back to the Homework page while the teacher solves their own task on the
+ * map.
+ */
 export function ReturnBanner() {
   const { app } = useShell();
   const text = useLazy(loadHomework);

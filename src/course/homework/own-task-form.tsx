@@ -20,6 +20,10 @@ import { homeworkOf } from './state.ts';
 import { describeTask } from './task-text.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
+/**
+ * The form in which a teacher turns their own run into a task. Until the teacher has acted on the
+ * map, it asks them to do that first.
+ */
 export function OwnTask(props: TextProps) {
   const { form: text } = props.text;
   const { app } = useShell();
@@ -80,7 +84,8 @@ function TaskForm(props: TextProps & { readonly teacher: TeacherRun }) {
     );
   if (!measured) return message;
 
-  // Goals chosen on another map may name phones and replicas that this one lacks.
+  // Fall back to the suggested goal if the draft's goals were chosen in another scenario, and refer
+  // to phones or replicas that this scenario lacks.
   const goals = draft.goals?.every(({ reading }) => measured.names.includes(reading))
     ? draft.goals
     : [suggestedGoal(measured)];
@@ -162,8 +167,8 @@ function Permissions({
           checked={chosen.includes(permission)}
           onChange={(isOn) =>
             onChange({
-              permissions: PERMISSIONS.filter((each) =>
-                each === permission ? isOn : chosen.includes(each),
+              permissions: PERMISSIONS.filter((candidate) =>
+                candidate === permission ? isOn : chosen.includes(candidate),
               ),
             })
           }

@@ -1,4 +1,11 @@
-/** Turns the teacher's run and form into a lesson of one exercise. The run proves that it can be solved. */
+/**
+ * Builds a custom homework task, a lesson with one exercise, from the teacher's run and the values
+ * of the form.
+ *
+ * A goal is a condition on a reading, which is a named value measured in a run, such as the number
+ * of lost writes. The teacher's run must reach the goal, which proves that the task can be solved.
+ * The same run without any actions (the idle run) must not reach it.
+ */
 import { CURTAIN } from '../../app/run/first-run.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import type { State } from '../../app/state/state.ts';
@@ -25,7 +32,7 @@ export interface GoalDraft {
 export interface TaskDraft {
   readonly instruction: string;
   readonly hint: string;
-  /** Null until the teacher changes the suggested goal. */
+  /** The goals that the teacher chose, or null while the suggested goal is unchanged. */
   readonly goals: readonly GoalDraft[] | null;
   readonly permissions: readonly Permission[];
   readonly maxActions: number | null;
@@ -41,7 +48,10 @@ export const EMPTY_DRAFT: TaskDraft = {
   maxActions: null,
 };
 
-/** How much longer than the teacher an idle student is taken to wait. */
+/**
+ * How much longer the idle run lasts than the teacher's run, in microseconds. This catches goals
+ * that a student could reach just by waiting.
+ */
 const IDLE_WAIT = 60_000_000;
 
 const phonesOf = (scenario: Scenario): string[] => {
@@ -51,7 +61,7 @@ const phonesOf = (scenario: Scenario): string[] => {
   );
 };
 
-/** The readings that a goal can be about. */
+/** Returns the names of the readings that a goal can use in this scenario. */
 function goalReadings(scenario: Scenario): string[] {
   const { settings, valueKind } = focusOf(scenario);
   const ofPhone = [
@@ -72,7 +82,7 @@ function goalReadings(scenario: Scenario): string[] {
   ];
 }
 
-/** All values of a reading, or null if it is a number. */
+/** Returns all possible values of a reading, or null if the reading is numeric. */
 export function valuesOf(reading: string): readonly ReadingValue[] | null {
   const { unit } = LESSON_READINGS[readingOf(reading)!.kind];
   if (unit === 'outcome') return OUTCOMES;
@@ -97,7 +107,10 @@ interface Sample {
   readonly readings: LessonReadings;
 }
 
-/** The teacher's run and a run without actions, each at the moments at which grading judges it. */
+/**
+ * The readings of the teacher's run (`own`) and of the run without actions (`idle`), sampled at
+ * each time at which grading checks the goal.
+ */
 export interface Measurements {
   readonly names: readonly string[];
   readonly own: readonly Sample[];
@@ -126,11 +139,16 @@ const conditionOf = ({ reading, comparison, value }: GoalDraft) =>
 const firstReaching = (samples: readonly Sample[], goals: readonly GoalDraft[]) =>
   samples.find(({ readings }) => isReached(goals.map(conditionOf), readings));
 
-/** The moment of the teacher's run that decides: the first at which the goals hold, or else the last. */
+/**
+ * Returns the sample of the teacher's run that decides the grade: the first sample in which the
+ * goals hold, or else the last sample.
+ */
 export const judgedSample = ({ own }: Measurements, goals: readonly GoalDraft[]): Sample =>
   firstReaching(own, goals) ?? own.at(-1)!;
 
-/** The goal of doing as well as the teacher. */
+/**
+ * Returns a goal that requires the reading to be at least as good as the teacher's measured value.
+ */
 function goalAt(reading: string, measured: LessonReadings): GoalDraft {
   const value = measured[reading] ?? valuesOf(reading)?.[0] ?? 0;
   if (['lost', 'stale', 'violations'].includes(reading) && value !== 0)
@@ -142,7 +160,10 @@ function goalAt(reading: string, measured: LessonReadings): GoalDraft {
   };
 }
 
-/** Goals on this reading that the teacher's run reaches and an idle one does not, from its latest moment back. */
+/**
+ * Returns the goals on this reading that the teacher's run reaches and the idle run does not. Goals
+ * from later samples come first.
+ */
 const acceptedGoals = (reading: string, { own, idle }: Measurements): GoalDraft[] =>
   own
     .filter(({ readings }) => readings[reading] !== null)
@@ -150,10 +171,17 @@ const acceptedGoals = (reading: string, { own, idle }: Measurements): GoalDraft[
     .filter((goal) => firstReaching(own, [goal]) && !firstReaching(idle, [goal]))
     .toReversed();
 
+/**
+ * Returns the default goal for a reading. It prefers a goal that the teacher's run reaches and the
+ * idle run does not.
+ */
 export const goalFor = (reading: string, measured: Measurements): GoalDraft =>
   acceptedGoals(reading, measured)[0] ?? goalAt(reading, measured.own.at(-1)!.readings);
 
-/** A goal that is accepted, if there is any, and by preference one about what went wrong in the teacher's run. */
+/**
+ * Returns the goal to suggest in the form. If possible, it is a goal that the teacher's run reaches
+ * and the idle run does not, and preferably one about a failure in the teacher's run.
+ */
 export function suggestedGoal(measured: Measurements): GoalDraft {
   const goals = measured.names.flatMap((name) => acceptedGoals(name, measured));
   return (
@@ -205,7 +233,10 @@ function lessonFrom(teacher: TeacherRun, draft: TaskDraft, language: Language, t
   };
 }
 
-/** Grades two links like any student's: the teacher's run must pass, and doing nothing must not. */
+/**
+ * Builds the task, and validates it by grading two links as if students had submitted them: the
+ * teacher's run must pass, and the idle run must fail. Returns the problem if the task is unusable.
+ */
 export async function makeOwnTask(
   runner: PageTaskRunner,
   teacher: TeacherRun,

@@ -23,7 +23,8 @@ export function HomeworkPage() {
   const puzzleText = usePanelChunk(loadPuzzleText);
   const { task, grading } = useStore(homeworkOf(app).store);
   useEffect(() => endDetour(app), [app]);
-  // The button that changed the task is gone, and with it the focus.
+  // Move the focus to the task's section when the task changes, because the focused button has just
+  // been removed.
   const previousTask = useRef(task);
   useEffect(() => {
     if (previousTask.current !== task) document.getElementById('homework-task')?.focus();
@@ -31,7 +32,8 @@ export function HomeworkPage() {
   }, [task]);
   useFileDrop();
   const isLoaded = Boolean(text && lessonText && puzzleText);
-  // Names may be in Devanagari whatever the page's language. That font is large, so it must not delay the page.
+  // Load the Devanagari font, because students' names may need it in any language. The font is
+  // large, so it is loaded only after the page's texts.
   useEffect(() => {
     if (isLoaded) import('../../ui/kit/hindi-font.css').catch(() => undefined);
   }, [isLoaded]);
@@ -53,7 +55,10 @@ export function HomeworkPage() {
 
 const NOT_A_LIST = /\.(?:json[cl5]?|ndjson|m?js|edn|log)$/i;
 
-/** On this page, a dropped file is a class list unless its name rules that out. Other files open as they do elsewhere. */
+/**
+ * Grades a file that is dropped on this page as a class list. A file whose extension rules out a
+ * class list is left to the app's usual drop handler.
+ */
 function useFileDrop(): void {
   const { app } = useShell();
   useEffect(() => {

@@ -46,7 +46,8 @@ export function Results({
     else saveFile('grades.csv', new Blob([csv], { type: 'text/csv' }));
   };
   const exemption = exemptionNote(text, task, rows);
-  // "Identical 0" would contradict the note, and a puzzle's solutions are never compared.
+  // Hide the "Identical 0" filter if it would contradict the note about equal links, or if the task
+  // is a puzzle, whose solutions are never compared.
   const countsIdentical = rows.some(passes('identical')) || !(exemption || 'puzzle' in task);
   const filters: Filter[] = ['all', ...verdictsFor(rows)];
   if (countsIdentical) filters.push('identical');
@@ -58,9 +59,9 @@ export function Results({
       hint={readingNotes(text, submissions).join(' ') || undefined}
     >
       <div className="panel-views homework-filters">
-        {filters.map((one) => (
-          <ToggleButton key={one} aria-pressed={one === filter} onClick={() => setFilter(one)}>
-            {filterNames[one]} <b>{count(rows.filter(passes(one)).length)}</b>
+        {filters.map((option) => (
+          <ToggleButton key={option} aria-pressed={option === filter} onClick={() => setFilter(option)}>
+            {filterNames[option]} <b>{count(rows.filter(passes(option)).length)}</b>
           </ToggleButton>
         ))}
         <QuietButton onClick={save}>{results.save}</QuietButton>
@@ -105,7 +106,7 @@ function ResultRow({
         )}
       </td>
       <td>
-        {/* Always on this site, whichever site the student's link named. */}
+        {/* Open the solution on this site, even if the student's link pointed to another site. */}
         {row.address !== undefined && (
           <a
             href={location.pathname + row.address}

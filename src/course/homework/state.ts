@@ -1,4 +1,8 @@
-/** Tasks are saved in My work. Students' names and results are never stored. */
+/**
+ * The state of the Homework page: the current task, and the progress of grading a class list in
+ * workers. Tasks are saved in My work, the user's list of saved items. Students' names and results
+ * are never stored.
+ */
 import { createStore } from 'zustand/vanilla';
 import { lessonsOf } from '../lesson/lessons.ts';
 import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
@@ -50,7 +54,10 @@ class Homework {
   }));
   private readonly app: App;
   private readonly runner: PageTaskRunner;
-  /** By answer, for the current task, so that grading can continue after a stop. */
+  /**
+   * The grades for the current task, keyed by answer. They are kept so that grading can resume
+   * after the teacher stops it.
+   */
   private readonly grades = new Map<string, Grade>();
 
   constructor(app: App) {
@@ -59,7 +66,10 @@ class Homework {
     this.open(resumedItem(app, 'task'));
   }
 
-  /** Without an item, the page asks for a task. */
+  /**
+   * Makes a saved item the current task, and discards any grades. Without an item, the page asks
+   * the teacher to choose a task.
+   */
   open(item?: WorkItem): void {
     const read = item && readTask(item.text);
     setResumed(this.app.storage, 'task', item?.id ?? null);
@@ -68,7 +78,10 @@ class Homework {
     this.store.setState({ task: read?.ok ? read.task : null });
   }
 
-  /** Returns false if the task is too large for a link. */
+  /**
+   * Saves a task in My work and makes it the current task. Returns false if the task is too large
+   * for a link.
+   */
   setTask(task: HomeworkTask, title: string): boolean {
     const link = taskAddress(task);
     if (link === null) return false;
@@ -97,7 +110,7 @@ class Homework {
 
   grade(list: string, column?: string): void {
     const { task } = this.store.getState();
-    // A file dropped too early waits in the form.
+    // If a file is dropped before a task is chosen, keep its text in the form for later.
     if (!task) return this.store.setState({ pasted: list, grading: { status: 'waiting' } });
     const read = readSubmissions(list, column);
     if (!read.ok) return this.stop({ status: 'refused', problem: read.problem, list });

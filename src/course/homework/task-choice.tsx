@@ -24,9 +24,9 @@ export function TaskChoice(props: TextProps) {
   return (
     <>
       <div className="panel-views">
-        {SOURCES.map((one) => (
-          <ToggleButton key={one} aria-pressed={one === source} onClick={() => setSource(one)}>
-            {props.text.task[one]}
+        {SOURCES.map((option) => (
+          <ToggleButton key={option} aria-pressed={option === source} onClick={() => setSource(option)}>
+            {props.text.task[option]}
           </ToggleButton>
         ))}
       </div>

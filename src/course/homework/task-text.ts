@@ -21,10 +21,11 @@ export function describeTask({ text, lessonText, puzzleText }: TextProps, task: 
   const lesson = lessonOf(task);
   const { caption, exercise } = lesson.steps[task.step]!;
   const goal = exercise!.goal
-    .map((one) => `${readingName(lessonText, one[0])}: ${wantedText(lessonText, one)}`)
+    .map((condition) => `${readingName(lessonText, condition[0])}: ${wantedText(lessonText, condition)}`)
     .join(' · ');
   const instruction = lessonTextOf(lessonText, lesson, caption);
-  // A caption's placeholders are filled in only while the lesson plays.
+  // Use the goal as the title if the caption has placeholders, because those are filled in only
+  // while the lesson plays.
   const title = instruction === null || /\{[\w.-]+\}/.test(instruction) ? goal : instruction;
   return { title, goal, origin: titleOf(lessonText, lesson) };
 }

@@ -27,16 +27,23 @@ import { isFocusLost } from '../../ui/kit/focus.ts';
 import '../../ui/story/story.css';
 import './code.css';
 
-/** Half-typed code is nearly always wrong, so errors wait for a pause. */
+/**
+ * The debounce delay before the code is checked for errors. Half-typed code is nearly always
+ * invalid.
+ */
 const CHECK_AFTER_MS = 900;
 
+/** The column beside the map in which the user edits, runs and tests a protocol. */
 export function CodeColumn() {
   const text = useLazy(loadCode);
   const { generation } = useWorkbench();
   return text && <OpenDraft key={generation} text={text} />;
 }
 
-/** The code's error, or else its warnings. */
+/**
+ * Returns the diagnostics for the editor: the code's error if it has one, and otherwise its
+ * warnings.
+ */
 function useRemarks(): readonly Remark[] {
   const state = useWorkbench();
   const { warnings } = state;
@@ -77,13 +84,13 @@ function OpenDraft({ text }: TextProps) {
     if (isTesting(state)) workbench.stopTest();
     else void workbench.test();
   };
-  const helpButton = (one: HelpTopic) => (
+  const helpButton = (helpTopic: HelpTopic) => (
     <LinkButton
-      id={`code-${one}`}
-      aria-expanded={topic === one}
-      onClick={() => setTopic(topic === one ? null : one)}
+      id={`code-${helpTopic}`}
+      aria-expanded={topic === helpTopic}
+      onClick={() => setTopic(topic === helpTopic ? null : helpTopic)}
     >
-      {text.help[one]}
+      {text.help[helpTopic]}
     </LinkButton>
   );
   const closeHelp = (): void => {

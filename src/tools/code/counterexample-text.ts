@@ -8,6 +8,7 @@ import { faultTextContext } from '../../ui/wording/fault-text-context.ts';
 import { interventionStatusText } from '../../ui/wording/intervention-text.ts';
 import type { CodeMessages } from './text/en.ts';
 
+/** Describes the outcome of a client's request, such as a refusal or the balance that was read. */
 export function answerText(
   { events }: CodeMessages,
   { op, outcome, seen, data }: OperationRecord,
@@ -22,7 +23,7 @@ export function answerText(
     : events.paid({ before: balance, after: rupees(data ?? 0) });
 }
 
-/** What a request asks, such as "paying ₹40". */
+/** Describes the operation that a request asks for, such as "paying ₹40". */
 export function askText({ events }: CodeMessages, { op }: OperationRecord): string {
   const amount = rupees(
     op.f === 'update' && 'amount' in op.change
@@ -40,6 +41,7 @@ export const clientName = (
   { client }: OperationRecord,
 ): string => personName(words, (scenario as Scenario).clients[client]!.id);
 
+/** A request or a fault, described for the list of a failing run's events. */
 export interface RunEvent {
   readonly at: number;
   readonly sentence: string;
@@ -56,12 +58,16 @@ export const requestEvents = (
     const { host } = (run.scenario as Scenario).clients[request.client]!;
     const via = text.events.via({ place: placeName(words, host) });
     const asked = `${clientName(words, run, request)} (${via}), ${askText(text, request)}`;
-    // A run that ends early leaves requests open, which did not time out.
+    // Omit the outcome of a request that is still open. The run ended early, so the request did not
+    // time out.
     const sentence = request.outcome === null ? asked : `${asked}: ${answerText(text, request)}`;
     return { at: request.invokedAt, sentence, request };
   });
 
-/** Without `faultText`, only partitions are worded. */
+/**
+ * Describes the faults that happened up to the failure. Without the `faultText` catalogue, only
+ * partitions and their repairs are described.
+ */
 export function faultEvents(
   { events }: CodeMessages,
   words: Messages,
@@ -80,7 +86,10 @@ export function faultEvents(
   });
 }
 
-/** What the two states that break one of Raft's properties say. */
+/**
+ * Describes a violation of a Raft safety property, using the two replica states that together
+ * violate it.
+ */
 export function violationText(
   { cause }: CodeMessages,
   { property, index: logIndex, witnesses: [first, second] }: RaftViolation,

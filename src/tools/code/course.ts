@@ -1,4 +1,7 @@
-/** The challenges fall into two series, each numbered from 1: the basics, and the stages of Raft. */
+/**
+ * Divides the coding challenges into two series, each numbered from 1: the basic challenges, and
+ * the stages in which the user builds Raft.
+ */
 import { CHALLENGES, CHALLENGE_RULES } from '../model.ts';
 import type { ChallengeId } from '../model.ts';
 import type { CodeMessages } from './text/en.ts';
@@ -13,7 +16,10 @@ export const stageOf = (challenge: ChallengeId | null) => STAGES.find(({ id }) =
 export const nextAfter = (challenge: ChallengeId): ChallengeId | undefined =>
   CHALLENGES[CHALLENGES.findIndex(({ id }) => id === challenge) + 1]?.id;
 
-/** False for the first stage of Raft, which only elects. */
+/**
+ * Returns true if clients send requests in this challenge. Only the first Raft stage has no
+ * clients, because it covers just leader election.
+ */
 export const hasClients = (challenge: ChallengeId | null): boolean =>
   challenge === null ||
   challenge === 'beat-cap' ||

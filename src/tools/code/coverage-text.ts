@@ -1,9 +1,12 @@
-/** What a test covers, for the page and the command line. */
+/**
+ * Describes which faults and properties the test of a user's protocol covers. The page and the
+ * command line both use these sentences.
+ */
 import { RAFT_PROPERTIES } from '../../engine/internal.ts';
 import type { Coverage } from '../model.ts';
 import type { CodeMessages } from './text/en.ts';
 
-/** As the paper writes them, in every language. */
+/** The names of Raft's safety properties, as the Raft paper gives them. They are not translated. */
 const PROPERTY_NAMES: Record<Coverage['properties'][number], string> = {
   'election-safety': 'Election Safety',
   'leader-append-only': 'Leader Append-Only',
@@ -12,7 +15,10 @@ const PROPERTY_NAMES: Record<Coverage['properties'][number], string> = {
   'state-machine-safety': 'State Machine Safety',
 };
 
-/** Worded from the rules that the test follows, so that the two cannot disagree. */
+/**
+ * Describes the faults that a test injects. The sentence is built from the test's own rules, so
+ * that it cannot disagree with the test.
+ */
 export function faultsText(
   { faults }: CodeMessages,
   { duplicates, stopped, crashes, oneCrash }: Coverage['faults'],

@@ -2,6 +2,7 @@ import type { OperationRecord } from '../../engine/internal.ts';
 import { fineMoment } from '../../ui/text/format.ts';
 import type { RunEvent } from './counterexample-text.ts';
 
+/** Lists a failing run's events in time order, and highlights the request `wrong`. */
 export function EventList(props: {
   readonly events: readonly RunEvent[];
   readonly wrong?: OperationRecord | undefined;

@@ -18,7 +18,10 @@ export type HelpTopic = 'reference' | 'hints';
 const withCode = (sentence: string) =>
   sentence.split('`').map((part, at) => (at % 2 === 1 ? <code key={at}>{part}</code> : part));
 
-/** Takes the map's place, so that it can be read while typing. */
+/**
+ * Shows the API reference or a challenge's hints. The panel covers the map instead of the editor,
+ * so that the user can read it while typing.
+ */
 export function Help({
   text,
   topic,
@@ -108,7 +111,8 @@ function Hints(
   const hints = text.hints[challenge];
   const replace = (source: string): void => {
     workbench.replace(source);
-    // On a phone the editor lies above the hints.
+    // Scroll to the editor to show the new code. On a phone, the editor is above the hints and may
+    // be out of view.
     document.querySelector('.code-editor')?.scrollIntoView({ block: 'nearest' });
   };
   return (

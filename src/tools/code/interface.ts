@@ -1,6 +1,12 @@
-/** The interface that a protocol sees, for the reference and for completion. Each name has a sentence in `text/`. */
+/**
+ * Lists the API that a user's protocol can use, for the reference panel and for code completion.
+ * The catalogues in `text/` have a description for each member.
+ */
 
-/** Null stands for a property, and a string for a function's parameters. */
+/**
+ * The members of each object in the API. A method maps to its parameter list, and a property maps
+ * to null.
+ */
 export const INTERFACE = {
   handlers: {
     onRequest: 'node, request',
@@ -48,7 +54,7 @@ export type Owner = keyof typeof INTERFACE;
 
 type Descriptions = { readonly [One in Owner]: Record<keyof (typeof INTERFACE)[One], string> };
 
-/** It is only called if it is exported. */
+/** Returns true for a handler that is called only if the user's code exports it. */
 export const isExported = (name: string): boolean => name === 'raftState';
 
 export const membersOf = (owner: Owner, descriptions: Descriptions) =>

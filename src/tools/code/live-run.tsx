@@ -17,7 +17,10 @@ import { withPlainNewlines } from './protocol-draft.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 
-/** The phones and figures below the map, and whose code they come from. */
+/**
+ * Shows the clients' phones and the meters below the map, with a label that says which code
+ * produced the run.
+ */
 export function LiveRun({ text }: TextProps) {
   const {
     app: { actions },
@@ -36,13 +39,16 @@ export function LiveRun({ text }: TextProps) {
     return () => screen.setState({ isElectionOnly: false, hasOwnLogs: false });
   }, [screen, isElectionOnly, hasOwnLogs]);
   if (hasOwnLogs) return null;
-  // A built-in protocol's figures beside the editor would pass for those of the code.
+  // Show only a notice until the user's code runs. The results of a built-in protocol could be
+  // mistaken for results of the code in the editor.
   if (isWaiting || running.length === 0) return <p className="code-idle">{text.live.idle}</p>;
   const isCustom = runsUserCode(mode);
   const isCurrent = isCustom && running.includes(source);
   const failure = test?.kind === 'failed' ? test.counterexample : undefined;
   const twin = failure?.twin;
-  // Raft's properties break before any client can tell, so the clients' verdict would read as a pass.
+  // If the failure involves no client request, show its explanation instead of the meters. A Raft
+  // property can be violated before any client notices, so the meters would suggest that the code
+  // passed.
   const [violation] =
     failure && !failure.operation && isSameRun(failure.run, run)
       ? failureSentences({ text, words, failing: failure }, failure)

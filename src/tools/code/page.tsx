@@ -36,7 +36,8 @@ export function CodePage() {
     const address = new URL(location.href);
     const challenge = challengeOf(address.searchParams.get('code'));
     if (!challenge) return;
-    // Otherwise Back would open the challenge again, and never get past this page.
+    // Remove the challenge from the current history entry's URL. Otherwise Back would reopen the
+    // challenge, and the user could never get past this page.
     replaceEntryUrl(address.href.replace(`code=${challenge.id}`, 'code'));
     workbench.openChallenge(challenge.id);
   }, [workbench]);

@@ -1,4 +1,7 @@
-/** A protocol as My work keeps it. */
+/**
+ * Converts a draft of a user's protocol to and from an item in My work, the user's list of saved
+ * items.
+ */
 import { orNull } from '../../app/my-work/library.ts';
 import type { WorkContent, WorkLibrary } from '../../app/state/work.ts';
 import { CHALLENGES } from '../model/challenge/challenges.ts';
@@ -7,7 +10,10 @@ import type { ChallengeId } from '../model/challenge/challenges.ts';
 export interface Draft {
   readonly source: string;
   readonly challenge: ChallengeId | null;
-  /** True once Test has finished the challenge, even if the code has changed since. */
+  /**
+   * True once the user has completed the challenge with the Test button, even if the code has
+   * changed since.
+   */
   readonly isFinished?: boolean;
 }
 
@@ -15,7 +21,10 @@ const TITLE_MAX = 60;
 
 export const challengeOf = (id: unknown) => CHALLENGES.find((challenge) => challenge.id === id);
 
-/** The editor keeps only `\n`, and its text must equal the draft's. */
+/**
+ * Converts all line endings to `\n`. The editor does the same, and its text must equal the draft's
+ * source.
+ */
 export const withPlainNewlines = (source: string): string => source.replace(/\r\n?/g, '\n');
 
 export function contentOf({ source, challenge, isFinished }: Draft): WorkContent {
@@ -31,7 +40,7 @@ export function readDraft(text: string): Draft | null {
   return { source, challenge: challengeOf(challenge)?.id ?? null, isFinished: isFinished === true };
 }
 
-/** Newest first. */
+/** Returns the protocol drafts that are saved in My work, newest first. */
 export const savedDrafts = (work: WorkLibrary) =>
   work.list().flatMap((item) => {
     const draft = item.kind === 'protocol' && readDraft(item.text);

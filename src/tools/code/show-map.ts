@@ -1,4 +1,7 @@
-/** On a phone the map lies below the editor. It may be hidden until the next render. */
+/**
+ * Scrolls the map into view, because on a phone it is below the editor. It waits for one frame,
+ * since the map may be hidden until the next render.
+ */
 export function showMap(): void {
   requestAnimationFrame(() =>
     document.querySelector('.stage > .map')?.scrollIntoView({ block: 'nearest' }),

@@ -1,4 +1,7 @@
-/** The comments of starter code are instructions, so they come in the user's language. */
+/**
+ * Translates the comments in each challenge's starter code. They are instructions for the user, so
+ * they are shown in the user's language.
+ */
 import type { Language } from '../../engine/internal.ts';
 import type { ChallengeId } from '../model.ts';
 import { challengeOf } from './protocol-draft.ts';
@@ -36,7 +39,10 @@ const APPLY: Comment[] = [
   ],
 ];
 
-/** One line for each comment of the English starter, in order. */
+/**
+ * The translated comments of each challenge. Each list has one string for each comment line of the
+ * English starter code, in the same order.
+ */
 export const STARTER_COMMENTS: Record<ChallengeId, Record<Exclude<Language, 'en'>, string[]>> = {
   'always-answer': {
     'hi-Latn': [
@@ -157,6 +163,9 @@ export function starterOf(challenge: ChallengeId, language: Language): string {
   return starter.replace(/\/\/ .*/g, () => `// ${comments.shift()}`);
 }
 
-/** In any language, because the user may have switched since opening it. */
+/**
+ * Returns true if `source` is the challenge's unchanged starter code. All languages are compared,
+ * because the user may have switched language since opening the challenge.
+ */
 export const isStarter = (challenge: ChallengeId, source: string): boolean =>
   (['en', 'hi-Latn', 'hi'] as const).some((language) => source === starterOf(challenge, language));

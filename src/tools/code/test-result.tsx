@@ -13,10 +13,17 @@ import { useWorkbench } from './use-workbench.ts';
 import { failingRunOf } from './workbench.ts';
 import { ANNOUNCED, SILENT } from '../../ui/kit/announced.ts';
 
-/** `onShow` is called before the map or the cause is shown, which the help may be covering. */
+/**
+ * `onShow` is called before the map or the debugger is shown, so that the caller can close the help
+ * panel that may cover them.
+ */
 type Props = TextProps & { readonly onShow: () => void };
 
-/** Homework from before the search asks for no more than that. It had no stages. */
+/**
+ * Returns true if the code passed all of a basic challenge's fixed runs, and failed only in the
+ * search that follows them. That is enough for homework whose link does not ask for the search. The
+ * Raft stages are always graded with the search.
+ */
 const hasPassedFixedRuns = (challenge: ChallengeId, failedRun: number): boolean =>
   BASICS.some(({ id, runs }) => id === challenge && id !== 'beat-cap' && failedRun > runs);
 
@@ -105,7 +112,10 @@ function Next({ text, challenge }: TextProps & { readonly challenge: ChallengeId
   return (
     <>
       <LinkButton onClick={() => workbench.openStarter(next)}>{text.course.withStarter}</LinkButton>
-      {/* The second starter brings the log and the clients, which code from the first stage lacks. */}
+      {/*
+       * After the first stage, do not offer to keep the user's code. That code lacks the log and
+       * the client handling that the second stage's starter code adds.
+       */}
       {hasClients(challenge) && (
         <LinkButton onClick={() => workbench.carryOver(next)}>{text.course.withOwnCode}</LinkButton>
       )}

@@ -16,7 +16,8 @@ export const workForm: WorkItemOpener = {
     return draft && contentOf(draft);
   },
   openInvalidFile: () => 'unreadable',
-  // Unfinished code, and that of an election alone, may have no `onRequest`.
+  // Accept any JavaScript file as a protocol. `readFile` looks for `onRequest`, which unfinished
+  // code or code that only elects a leader may lack.
   openOtherFile(app, { name }, source) {
     if (!/\.m?js$/i.test(name) || source === '') return false;
     workForm.open(app, app.work.add(contentOf({ source, challenge: null })));

@@ -1,4 +1,11 @@
-/** The code in the editor, its tests, and its run on the map. The draft lives here, because a run that fails is dropped. */
+/**
+ * The controller of the protocol editor. It owns the draft (the code in the editor), runs that code
+ * on the map, tests it against a challenge in a worker, and drives the debugger for a failing run.
+ *
+ * The draft is stored here and not in the app's run, because the app discards a run whose code
+ * throws, and the user's code must survive that. The draft is saved to My work on every edit. Code
+ * that arrives in a link or a file is only shown, and does not run until the user presses Run.
+ */
 import { createStore } from 'zustand/vanilla';
 import { orNull } from '../../app/my-work/library.ts';
 import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
@@ -40,25 +47,41 @@ import {
 import type { Draft } from './protocol-draft.ts';
 import { isStarter, starterOf } from './starter.ts';
 
+/**
+ * Code from a link or a file that the app has not run yet, together with the link and a callback
+ * that runs it.
+ */
 type HeldCode = NonNullable<Notice['heldCode']>;
 
 interface WorkbenchState extends Draft {
-  /** Changes when another draft is opened, which must not inherit the editor's undo history. */
+  /**
+   * A counter that increases whenever another draft is opened. It is the editor's React key, so
+   * that a new draft does not inherit the undo history.
+   */
   readonly generation: number;
-  /** True from opening a draft until it first runs. */
+  /** True from when a draft is opened until it is first run. */
   readonly isWaiting: boolean;
-  /** The link that Run opens. */
+  /**
+   * The received link whose code is in the editor and has not run yet. The Run button opens this
+   * link.
+   */
   readonly held: HeldCode | null;
+  /**
+   * True if the code came from somebody else and has not run yet. The editor then shows a warning.
+   */
   readonly isForeign: boolean;
   readonly problem: ProtocolProblem | null;
   readonly warnings: readonly ProtocolWarning[];
   readonly test: ChallengeProgress | { readonly kind: 'crashed' } | null;
   readonly testedSource: string;
-  /** The step of the failing run that the debugger and the map show. Null while the debugger is closed. */
+  /**
+   * The step of the failing run that the debugger and the map show, or null while the debugger is
+   * closed.
+   */
   readonly stepId: number | null;
 }
 
-const UNTRIED = {
+const NEW_DRAFT_STATE = {
   isWaiting: true,
   isFinished: false,
   held: null,
@@ -70,12 +93,18 @@ const UNTRIED = {
   stepId: null,
 } as const;
 
-/** Holds the code that last ran, by which a reload is told from somebody else's link. */
+/**
+ * The storage key for the code that ran last. Comparing with that code distinguishes a page reload
+ * from a link with somebody else's code.
+ */
 const LAST_RUN_KEY = 'cap-local-last-protocol';
-/** Playback starts this long before the first action. */
+/** How long before a run's first action the playback starts. */
 const LEAD_IN: Micros = 500_000;
 
-/** The map drops a run once it reaches the last microsecond before an error, so playback pauses before that one. */
+/**
+ * How long before an error in the user's code the playback pauses. The app discards a run that
+ * reaches the last microsecond before the error, so the playback must stop earlier than that.
+ */
 const BEFORE_ERROR: Micros = 2;
 
 const startOf = ({ interventions }: Run): Micros =>
@@ -83,7 +112,7 @@ const startOf = ({ interventions }: Run): Micros =>
 
 class Workbench {
   readonly store = createStore<WorkbenchState>(() => ({
-    ...UNTRIED,
+    ...NEW_DRAFT_STATE,
     source: '',
     challenge: null,
     generation: 0,
@@ -92,9 +121,14 @@ class Workbench {
   private readonly runner = createTaskRunner();
   private readonly sourcesRun = new Set<string>();
   private document: WorkDocument;
-  /** The code last sent to the map, to which the line of a failure refers. */
+  /**
+   * The code that was last run on the map. The line numbers in runtime errors refer to this code.
+   */
   private startedSource = '';
-  /** Whether the last run came from this draft. Only then may that run's link reopen the draft. */
+  /**
+   * True if the most recent run used this draft. Only then may reloading that run's link reopen the
+   * draft.
+   */
   private ownsLastRun = false;
   private isFromLink = false;
 
@@ -118,7 +152,7 @@ class Workbench {
     return this.store.getState();
   }
 
-  /** Shows the code without running it. It is saved from the first edit on. */
+  /** Opens a draft in the editor without running it. The draft is saved once the user edits it. */
   open(draft: Draft, item?: WorkItem): void {
     this.app.actions.beginVisit();
     this.load(draft, item);
@@ -140,13 +174,16 @@ class Workbench {
     this.openBuiltIn({ challenge, source: starterOf(challenge, language) });
   }
 
-  /** Takes a copy of the code to another challenge. */
+  /** Opens another challenge with a copy of the current code. */
   carryOver(challenge: ChallengeId): void {
     this.openBuiltIn({ challenge, source: this.state.source });
     this.save();
   }
 
-  /** Shows the code of a link, a file or the last visit. */
+  /**
+   * Opens code that has not run yet in the editor. The code comes from a link, from a file, or from
+   * the run that was restored after a reload.
+   */
   openHeld(held: HeldCode): void {
     const { store, actions, storage } = this.app;
     const source = protocolSourceOf(held.link.run) ?? held.sources[0]!;
@@ -155,7 +192,8 @@ class Workbench {
     const isOwn = isLast || this.sourcesRun.has(source);
     const { page, guided } = store.getState();
     actions.dismissNotice();
-    // The user came for a page, and the run only waits behind it.
+    // If the code is the user's own and a page is open, do not open the editor. The user navigated
+    // to that page, and the run is only in the background.
     if (isOwn && page !== null) return;
     if (guided) actions.beginVisit();
     const item = isLast ? resumedItem(this.app, 'protocol') : undefined;
@@ -174,7 +212,10 @@ class Workbench {
     this.save();
   }
 
-  /** Starts a new item, so that the user's own code stays in My work. */
+  /**
+   * Replaces the code in the editor. The new code is saved as a new item, so that the user's
+   * previous code stays in My work.
+   */
   replace(source: string): void {
     if (source === this.state.source) return;
     if (this.hasUnsavedCode()) this.app.work.add(contentOf(this.state));
@@ -182,9 +223,13 @@ class Workbench {
     this.edit(source);
   }
 
-  /** Looks for the errors and warnings that show without running the code. Resolves to true if there is no error. */
+  /**
+   * Checks the code for errors and warnings without running it. Resolves to true if there is no
+   * error.
+   */
   async check(source = this.state.source): Promise<boolean> {
-    // If the parser cannot be fetched, the worker still finds the error.
+    // Ignore a failure to load the parser. The worker will still report any error when the code
+    // runs.
     const problem = await findSourceProblem(source).catch(() => null);
     const warnings = await findSourceWarnings(source).catch(() => []);
     if (source !== this.state.source) return false;
@@ -192,7 +237,10 @@ class Workbench {
     return !problem && this.app.store.getState().codeEditor !== null;
   }
 
-  /** Replays the actions on the map under the code in the editor. Resolves to false if the code has an error. */
+  /**
+   * Replays the current run's actions with the code in the editor, or starts a new run if `isFresh`
+   * is set. Resolves to false if the code has an error.
+   */
   async run({ isFresh = false } = {}): Promise<boolean> {
     if (!(await this.check())) return false;
     const { held, source, challenge } = this.state;
@@ -207,7 +255,8 @@ class Workbench {
       const hasOwnColumn =
         store.getState().guided !== null || (typeof scenario !== 'string' && scenario.system);
       if (!hasOwnColumn) store.setState({ codeEditor: { challenge } });
-      // A link with actions is about its moment, and opens paused there.
+      // Start playing only if the link has no actions. A link with actions points to a particular
+      // time, and opens paused there.
       if (!hasOwnColumn && held.link.run.interventions.length === 0)
         store.setState({ playing: true });
     }
@@ -218,7 +267,7 @@ class Workbench {
     if (!(await this.check())) return;
     const { source, challenge } = this.state;
     if (!challenge) return;
-    // A phone has no core to spare for the map.
+    // Pause the map during the test, because a phone may not have a spare CPU core for both.
     this.app.actions.play(false);
     this.store.setState({
       problem: null,
@@ -237,7 +286,10 @@ class Workbench {
     if (isTesting(this.state)) this.store.setState({ test: null });
   }
 
-  /** Opens the debugger at the failing step, or closes it. Its run stays on the map. */
+  /**
+   * Opens the debugger at the failing step, or closes the debugger. Closing leaves the failing run
+   * on the map.
+   */
   showCause(isOpen: boolean): void {
     const failing = failingRunOf(this.state.test);
     if (isOpen && failing?.trace.length) this.showStep(failingStepOf(failing));
@@ -248,7 +300,8 @@ class Workbench {
     const { store, actions, player } = this.app;
     const { run, trace } = failingRunOf(this.state.test)!;
     actions.play(false);
-    // The map cannot show the step in which the code throws, so an error's steps are shown without it.
+    // If the code threw an error, update only the debugger. The map cannot replay the step that
+    // throws.
     if (this.state.test?.kind === 'error') return this.store.setState({ stepId });
     this.markStarted(this.state.testedSource);
     player.stop();
@@ -257,9 +310,13 @@ class Workbench {
     this.store.setState({ stepId });
   }
 
-  /** Plays the failing run or its twin, and pauses where the failure shows. */
+  /**
+   * Plays a failing run on the map, and pauses at the failure. For the CAP proof, `run` can be the
+   * twin run instead, which differs only in whether the payment was made.
+   */
   playFailure(failure: FailingRun & Pick<Counterexample, 'twin'>, run = failure.run): void {
-    // The proof goes on to its read, even if the payment before it is what failed.
+    // For the CAP proof, play until its read has finished, even if the failure is in the earlier
+    // payment.
     const answers = failure.twin ? [...failure.requests, failure.twin.read] : [];
     const end = this.state.test?.kind === 'error' ? failure.at - BEFORE_ERROR : failure.at;
     const until = Math.max(end, ...answers.map(({ finishedAt }) => finishedAt));
@@ -277,14 +334,20 @@ class Workbench {
     player.play({ kind: 'counterexample', id: 'counterexample', inputMode: 'free', steps: [step] });
   }
 
-  /** Puts the code on the map first, because Share gives what is there. */
+  /**
+   * Opens the Share panel for the code. It first runs the code on the map, because the panel shares
+   * the run that is on the map.
+   */
   share(): void {
     const { actions } = this.app;
     this.play(this.freshRun());
     actions.afterActions(() => actions.openPanel('share'));
   }
 
-  /** The timeline moves the debugger too, and a change of the run ends it. */
+  /**
+   * Keeps the debugger in sync with the map. Moving the playhead selects the step at that time, and
+   * changing the run closes the debugger.
+   */
   private followMap(run: Run, playhead: Micros): void {
     const { test, stepId } = this.state;
     const failing = test?.kind === 'failed' && test.counterexample;
@@ -299,7 +362,10 @@ class Workbench {
       });
   }
 
-  /** A stage without clients has no traffic either. */
+  /**
+   * Returns a new run with light background traffic, or with no traffic if the challenge has no
+   * clients.
+   */
   private freshRun(): Run {
     const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
     return hasClients(this.state.challenge) ? withLightTraffic(run) : run;
@@ -313,7 +379,8 @@ class Workbench {
     else if (test.kind === 'passed') this.play(this.freshRun());
     else return;
     if (safetyOnly) return;
-    // Testing a link, as a teacher does, must not displace the user's own draft.
+    // Do not save unedited code that came from a link, as when a teacher tests a student's
+    // solution. It would become the draft that this challenge opens, instead of the user's own.
     if (this.isFromLink && this.hasUnsavedCode()) return;
     this.store.setState({ isFinished: true });
     this.save();
@@ -327,7 +394,7 @@ class Workbench {
     this.isFromLink = false;
     const generation = this.state.generation + 1;
     this.store.setState({
-      ...UNTRIED,
+      ...NEW_DRAFT_STATE,
       ...draft,
       source: withPlainNewlines(draft.source),
       generation,
@@ -373,7 +440,10 @@ class Workbench {
     orNull(() => this.app.storage.setItem(LAST_RUN_KEY, source));
   }
 
-  /** True for unedited code from a link or a file. */
+  /**
+   * Returns true if the code is neither saved in My work nor a challenge's starter code, such as
+   * unedited code from a link or a file.
+   */
   private hasUnsavedCode(): boolean {
     const { source, challenge } = this.state;
     return this.document.id() === null && !(challenge && isStarter(challenge, source));
@@ -393,13 +463,20 @@ export function failingRunOf(test: WorkbenchState['test']): FailingRun | undefin
   return test?.kind === 'error' ? test.failing : undefined;
 }
 
-/** The error of a test stands until the code changes, also while its run is played. */
+/**
+ * Returns the error that the last test found, as long as the code is unchanged. The error stays
+ * visible while its run is replayed.
+ */
 const testProblemOf = ({ test, source, testedSource }: WorkbenchState) =>
   test?.kind === 'error' && source === testedSource ? test.problem : null;
 
+/** Returns the error to show in the editor, or null. */
 export const problemOf = (state: WorkbenchState) => state.problem ?? testProblemOf(state);
 
-/** True if the error on screen is the one that the test met, so that the test's failing run is its cause. */
+/**
+ * Returns true if the displayed error is the same as the test's error, so that the test's failing
+ * run explains it.
+ */
 export function isTestProblem(state: WorkbenchState): boolean {
   const shown = problemOf(state);
   const tested = testProblemOf(state);

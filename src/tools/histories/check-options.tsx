@@ -1,4 +1,7 @@
-/** The page's counterparts of `check --consistency-models`, `--init`, `--ignore-fields` and a confirming `--model`. */
+/**
+ * The controls for checking a history again with other options. They correspond to the `check`
+ * command's `--consistency-models`, `--init`, `--ignore-fields` and `--model`.
+ */
 import { useState } from 'react';
 import { ISOLATION_MODELS } from '../../engine/internal.ts';
 import type { JudgedHistory } from './worker/messages.ts';
@@ -23,7 +26,7 @@ export function CheckOptions({
   const unread = checked?.unreadFields ?? [];
   const ignoredFields = [...(choices.ignoredFields ?? []), ...unread];
   const modelButton = (name: unknown, label: string) => {
-    const model = compatibleModels.find((each) => each === name);
+    const model = compatibleModels.find((candidate) => candidate === name);
     return model && <QuietButton onClick={() => historyCheck.checkAs(model)}>{label}</QuietButton>;
   };
   const needsInit =

@@ -1,4 +1,7 @@
-/** The icon for a history's verdict. Each has its own shape, so colour is never the only cue. */
+/**
+ * The icon for a history's verdict. Each verdict has its own shape, so that colour is never the
+ * only cue.
+ */
 import { TrackIcon } from '../../ui/kit/icons/icons.tsx';
 import type { HistoryFinding } from './worker/messages.ts';
 

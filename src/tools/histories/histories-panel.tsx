@@ -84,7 +84,10 @@ function CheckProgress() {
   );
 }
 
-/** It has stale reads, dirty reads and lost writes. */
+/**
+ * The recording that is offered as an example. It was chosen because it has stale reads, dirty
+ * reads and lost writes.
+ */
 const EXAMPLE = 'mongodb-one-minority';
 
 function Example() {

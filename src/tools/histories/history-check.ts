@@ -17,7 +17,7 @@ import type { App } from '../../app/state/app.ts';
 import { CheckerSlot } from '../../app/jobs/checker-slot.ts';
 import { perApp } from '../../app/state/per-app.ts';
 
-/** How far the check has got with reading the file and with explaining a result, each from 0 to 1. */
+/** The progress of reading the file and of explaining a result, each from 0 to 1. */
 interface HistoryCheckProgress {
   readonly fractionRead: number;
   readonly fractionExplained: number;
@@ -25,14 +25,17 @@ interface HistoryCheckProgress {
 
 export interface HistoryCheckState {
   readonly file: File | null;
-  /** Null when no check is running. */
+  /** The progress of the running check, or null if no check is running. */
   readonly progress: HistoryCheckProgress | null;
   readonly stopped: boolean;
   readonly failure: CheckFailure | null;
   /** Results in file order. Only the first few histories with each verdict are kept. */
   readonly histories: readonly JudgedHistory[];
   readonly countByFinding: Readonly<Record<HistoryFinding, number>>;
-  /** Position of the history whose details are shown, or null to show the list. */
+  /**
+   * The position in the file of the history whose details are shown, or null while the list is
+   * shown.
+   */
   readonly selectedIndex: number | null;
   /** Index of the history that the user last viewed before going back to the list. */
   readonly lastViewedIndex: number | null;
@@ -49,7 +52,10 @@ export interface HistoryCheck {
   readonly closeFile: () => void;
   readonly selectHistory: (place: number | null) => void;
   readonly checkAs: (model: RecordedModel) => void;
-  /** Checks the selected history again, with these choices added to the earlier ones. */
+  /**
+   * Checks the selected history again. `choices` are merged with the options that the user chose
+   * earlier.
+   */
   readonly recheck: (choices: CheckChoices) => void;
 }
 
@@ -94,15 +100,15 @@ function askAbout(
 
 export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   const store = createStore<HistoryCheckState>(() => NOTHING);
-  const all = new CheckerSlot(open);
-  const one = new CheckerSlot(open);
+  const fileWorker = new CheckerSlot(open);
+  const detailWorker = new CheckerSlot(open);
 
   const check = (file: File, again = false): void => {
-    one.stopWorker();
+    detailWorker.stopWorker();
     store.setState({ ...NOTHING, file, progress: BEGUN });
     const question = { kind: 'file', file, name: file.name, choices: {}, onlyIndex: null } as const;
     askAbout(
-      all,
+      fileWorker,
       question,
       (message) => {
         if (message.kind !== 'judged') return;
@@ -129,7 +135,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
     store.setState({ selectedIndex: place, reportProgress: BEGUN, report: null });
     const question = { kind: 'file', file, name: file.name, choices, onlyIndex: place } as const;
     askAbout(
-      one,
+      detailWorker,
       question,
       (message) => {
         if (message.kind === 'report') store.setState({ report: message.report });
@@ -147,7 +153,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   };
 
   const selectHistory = (selectedIndex: number | null): void => {
-    one.stopWorker();
+    detailWorker.stopWorker();
     store.setState((now) => ({
       selectedIndex,
       lastViewedIndex: now.selectedIndex,
@@ -171,12 +177,12 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
     store,
     check: (file) => check(file),
     stop: () => {
-      all.stopWorker();
+      fileWorker.stopWorker();
       store.setState({ progress: null, stopped: true });
     },
     closeFile: () => {
-      all.stopWorker();
-      one.stopWorker();
+      fileWorker.stopWorker();
+      detailWorker.stopWorker();
       store.setState(NOTHING);
     },
     selectHistory,

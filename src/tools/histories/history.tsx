@@ -141,9 +141,10 @@ function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { historyCheck, text } = useHistoryCheck();
   const { report: historyReport, reportProgress } = useStore(historyCheck.store);
   if (history.judged.kind === 'broken') return null;
-  // The whiteboard shows the models of a history in the notation of textbooks.
+  // Skip a history in textbook notation, because the whiteboard shows its consistency models.
   if (history.judged.kind === 'history' && history.judged.textbook) return null;
-  // The other models' results would rest on the same doubtful reading of the file.
+  // Skip a history whose verdict is unknown because the file is ambiguous. The results for other
+  // models would be just as doubtful.
   if (history.judged.kind === 'history' && DOUBTS.has(history.judged.unknownBecause)) return null;
   if (!historyReport) return reportProgress && <CheckingModels />;
   const { modelReport, invariants } = historyReport;

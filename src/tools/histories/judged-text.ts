@@ -21,7 +21,10 @@ export interface JudgedHistoryLike {
 
 export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
 
-/** Names the consistency property that is checked for this data model. The name is never translated. */
+/**
+ * Returns the name of the consistency property that is checked for a model. The name is never
+ * translated.
+ */
 function propertyOf(model: string): string {
   if (model === 'causal') return 'causally consistent';
   if (model === 'sequential') return 'sequentially consistent';

@@ -15,9 +15,9 @@ export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
       {text.judgedAs}
       <Select
         value={model}
-        options={compatibleModels.map((each) => [
-          each,
-          `${each}: ${text.models[each === 'unchecked' ? 'merging' : each]}`,
+        options={compatibleModels.map((name) => [
+          name,
+          `${name}: ${text.models[name === 'unchecked' ? 'merging' : name]}`,
         ])}
         onChange={(chosen) =>
           chosen !== 'causal' && chosen !== 'sequential' && historyCheck.checkAs(chosen)

@@ -1,9 +1,18 @@
-/** Splits a class's list into cells. The delimiter is chosen only after quotes are read, as cells hold sentences. */
+/**
+ * Detects the delimiter of a class list, and repairs the quoting of lists that were typed by hand.
+ *
+ * Counting delimiters would not work, because cells may hold sentences with commas. So the text is
+ * parsed with each candidate delimiter, quotes included, and the resulting tables are compared.
+ */
 import { csvRows } from '../../../formats/scenario/csv-rows.ts';
 
 const DELIMITERS = ['\t', ';', ',', '|'];
 
-/** People type a space after the comma, which would hide an opening quote. A doubled quote opens no cell. */
+/**
+ * Removes the spaces between a delimiter and a quoted cell. People type a space after a comma, and
+ * the parser would then miss the opening quote. A doubled quote inside a cell is not treated as an
+ * opening quote.
+ */
 const withoutPadding = (text: string, delimiter: string): string =>
   text.replace(
     new RegExp(
@@ -14,8 +23,9 @@ const withoutPadding = (text: string, delimiter: string): string =>
   );
 
 /**
- * Quotes each unquoted cell that merely begins with a quoted word, such as `"Bunty" Singh`. The pattern cannot match in
- * well-formed CSV, where a quote that is not doubled either opens a cell or is followed by the cell's end.
+ * Adds quotes around each unquoted cell that begins with a quoted word, such as `"Bunty" Singh`.
+ * Well-formed CSV is left unchanged, because there a single quote character either opens a cell or
+ * is followed by the end of the cell.
  */
 const withNicknamesQuoted = (text: string, delimiter: string): string =>
   text.replace(
@@ -26,7 +36,10 @@ const withNicknamesQuoted = (text: string, delimiter: string): string =>
     (cell) => `"${cell.replaceAll('"', '""')}"`,
   );
 
-/** The share of the rows that have the commonest number of cells, if that is more than one. */
+/**
+ * Returns the fraction of non-empty rows that have the most common number of cells. Rows with a
+ * single cell never count as matching.
+ */
 function evennessOf(rows: readonly (readonly string[])[]): number {
   const filled = rows.filter((cells) => cells.some((cell) => cell.trim() !== ''));
   const counts = new Map<number, number>();
@@ -36,8 +49,9 @@ function evennessOf(rows: readonly (readonly string[])[]): number {
 }
 
 /**
- * True if most rows with a link have it in a cell of its own. A comma or semicolon with a space after it does not count,
- * as it may be part of a sentence.
+ * Returns true if, in most rows that contain a link, the link is alone in its cell. A link after a
+ * comma or semicolon and a space does not count as alone, because that punctuation may be part of a
+ * sentence.
  */
 function isolatesLinks(
   rows: readonly (readonly string[])[],
@@ -52,20 +66,30 @@ function isolatesLinks(
   );
 }
 
-/** Enough lines to tell the delimiter by, however many empty lines a file has. */
-const LINES_JUDGED = 5000;
+/**
+ * The number of lines that are sampled to detect the delimiter. It is large because a file may have
+ * many empty lines.
+ */
+const SAMPLED_LINES = 5000;
 
-/** Returns the text without padding, with the delimiter that gives links their own cells, or else the most even table. */
+/**
+ * Chooses the delimiter, and returns it with the repaired text and the first line that has a stray
+ * quote, if any.
+ *
+ * A delimiter that the file declares is always used. Otherwise the best delimiter is the one that
+ * puts the links into cells of their own, and then the one that gives the most rows of equal
+ * length.
+ */
 export function delimitedText(
   lines: string,
   declared: string | undefined,
   hasLink: (text: string) => boolean,
 ) {
   const marks = declared && DELIMITERS.includes(declared) ? [declared] : DELIMITERS;
-  const ways = marks.map((delimiter) => {
+  const candidates = marks.map((delimiter) => {
     const text = withNicknamesQuoted(withoutPadding(lines, delimiter), delimiter);
     const rows = csvRows(text, delimiter, (row) =>
-      row.line <= LINES_JUDGED || row.hasStrayQuote ? row : null,
+      row.line <= SAMPLED_LINES || row.hasStrayQuote ? row : null,
     );
     const sample = rows.map(({ cells }) => cells);
     return {
@@ -76,8 +100,8 @@ export function delimitedText(
       strayLine: rows.find((row) => row.hasStrayQuote)?.line ?? null,
     };
   });
-  const isStray = (way: (typeof ways)[number]): number => Number(way.strayLine !== null);
-  return ways.sort(
+  const isStray = (candidate: (typeof candidates)[number]): number => Number(candidate.strayLine !== null);
+  return candidates.sort(
     (a, b) => b.isolates - a.isolates || b.evenness - a.evenness || isStray(a) - isStray(b),
   )[0]!;
 }

@@ -1,4 +1,11 @@
-/** Judges one handed-in answer against the teacher's task. It runs on a worker, for the page and for `grade`. */
+/**
+ * Grades a student's answer against the teacher's task. It runs in a worker, both for the Homework
+ * page and for the `grade` command.
+ *
+ * An answer is a text that should contain one share link. The link is decoded, and its run is
+ * replayed or its code is tested. The rules always come from the teacher's task and never from the
+ * link, so a student gains nothing by editing the task in the link.
+ */
 import {
   PUZZLES,
   boardOf,
@@ -43,16 +50,24 @@ export type GradeReason =
 
 export interface Grade {
   readonly reason: GradeReason;
+  /** The number of actions or puzzle steps that the student used. */
   readonly actions?: number;
-  /** The conditions that did not hold at the end of the run, each with the measured value. */
+  /**
+   * The goal's conditions that did not hold at the end of the run, each with the measured value.
+   */
   readonly missed?: readonly { readonly condition: Condition; readonly value: ReadingValue }[];
-  /** The link holds a task that is not the teacher's. This has no bearing on the verdict. */
+  /**
+   * True if the task in the student's link differs from the teacher's task. This does not affect
+   * the verdict.
+   */
   readonly isTaskChanged?: boolean;
+  /** The way in which the student's code failed the test. */
   readonly failure?: Counterexample['kind'];
+  /** True if the student's code is the challenge's published solution. */
   readonly isPublishedSolution?: boolean;
-  /** Equal for identical solutions. */
+  /** A key for detecting copies. Identical solutions have the same fingerprint. */
   readonly fingerprint?: string;
-  /** The query and fragment that open the solution under the teacher's task. */
+  /** The URL query and fragment that open the student's solution with the teacher's task. */
   readonly address?: string;
 }
 
@@ -69,12 +84,17 @@ function testCode(input: ChallengeInput): Grade {
     return { reason: 'testFailed', failure: result.counterexample.kind };
   if (result.kind !== 'passed') return { reason: 'codeError' };
   if (!leftOutOf(input)) return { reason: 'testsPassed' };
-  // A reduced test passes wrong code. The student met the task as it was set, so the teacher decides.
+  // The task uses a reduced test, which incorrect code can pass, so run the full test too. If only
+  // the full test fails, the student has still met the task as it was set, and the decision is left
+  // to the teacher.
   const full = testCode({ ...input, search: {} });
   return full.reason === 'testsPassed' ? full : { ...full, reason: 'failsFullTest' };
 }
 
-/** Yields each answer with its grade. */
+/**
+ * Yields each answer of a batch with its grade. The answers share their code, so it is tested only
+ * once.
+ */
 export function* gradeBatch({ task, answers }: GradeBatch): Generator<readonly [string, Grade]> {
   let tested: Grade | undefined;
   for (const answer of answers)
@@ -99,26 +119,29 @@ function gradeWith(test: TestCode, { task, answer }: GradeInput): Grade {
           : gradeExercise(task, link.value);
     return { address: `#${fragment}`, ...grade };
   } catch {
-    // One student's run must not cost the class its results.
+    // Catch any error, so that one student's run cannot stop the grading of the whole class.
     return { address: `#${fragment}`, reason: 'unplayable' };
   }
 }
 
-/** A new comment or layout does not make other code. */
-const bareCode = (source: string): string => source.replace(/\/\/.*|\/\*[^]*?(\*\/|$)|[\s;]+/g, '');
+/**
+ * Strips comments, whitespace and semicolons, so that code that differs only in these compares as
+ * equal.
+ */
+const normalizeCode = (source: string): string => source.replace(/\/\/.*|\/\*[^]*?(\*\/|$)|[\s;]+/g, '');
 
 function gradeCode(task: ChallengeInput, link: LinkContent, test: TestCode): Grade {
   const { challenge, custom } = task;
   const source = protocolSourceOf(link.run);
   if (source === undefined) return { reason: 'noCode' };
-  const fingerprint = bareCode(source);
-  if (fingerprint === bareCode(custom.source)) return { reason: 'untouched' };
+  const fingerprint = normalizeCode(source);
+  if (fingerprint === normalizeCode(custom.source)) return { reason: 'untouched' };
   const { solution } = CHALLENGES.find(({ id }) => id === challenge)!;
   const opened = encodeLink({ run: link.run, playhead: link.playhead, challenge });
   const facts = {
     fingerprint,
     isTaskChanged: (link.challenge ?? challenge) !== challenge,
-    isPublishedSolution: fingerprint === bareCode(solution!),
+    isPublishedSolution: fingerprint === normalizeCode(solution!),
     ...(opened.ok && { address: `#${opened.value}` }),
   };
   return { ...facts, ...test({ ...task, custom: { source } }) };
@@ -126,14 +149,15 @@ function gradeCode(task: ChallengeInput, link: LinkContent, test: TestCode): Gra
 
 function gradePuzzle(task: PuzzleTask, { run }: LinkContent, fragment: string): Grade {
   const puzzle = PUZZLES[task.puzzle];
-  const set = emptyBoard(puzzle.settings).run;
+  const assignedRun = emptyBoard(puzzle.settings).run;
   const withoutSteps = { ...run, interventions: [], engineRevision: ENGINE_REVISION };
-  if (!isAlike(withCurrentRules(withoutSteps), set)) return { reason: 'otherRun' };
-  const { board, skipped } = boardOf({ ...set, interventions: run.interventions })!;
+  if (!isAlike(withCurrentRules(withoutSteps), assignedRun)) return { reason: 'otherRun' };
+  const { board, skipped } = boardOf({ ...assignedRun, interventions: run.interventions })!;
   if (skipped > 0 || puzzleFoul(puzzle, board)) return { reason: 'notAllowed' };
   if (board.steps.length === 0) return { reason: 'untouched' };
   const steps = solvedAfter(puzzle, board);
-  // It has no fingerprint: a puzzle has so few short solutions that equal ones are no sign of copying.
+  // The grade gets no fingerprint. A puzzle has so few short solutions that equal solutions are no
+  // evidence of copying.
   return {
     reason: steps === null ? 'goalMissed' : 'goalReached',
     actions: steps ?? board.steps.length,
@@ -141,7 +165,10 @@ function gradePuzzle(task: PuzzleTask, { run }: LinkContent, fragment: string): 
   };
 }
 
-/** What decides an attempt, without the task's wording. */
+/**
+ * Returns the parts of an exercise that affect grading: its rules and its starting run, without any
+ * of its texts.
+ */
 function rulesOf(task: ExerciseTask) {
   const lesson = lessonOf(task);
   const { goal, allowed, maxInterventions, settings } = lesson.steps[task.step]!.exercise!;
@@ -158,8 +185,8 @@ function gradeExercise(task: ExerciseTask, link: LinkContent): Grade {
   const rules = rulesOf(task);
   const { exercise, scene } = rules;
   const run = { ...link.run, engineRevision: ENGINE_REVISION };
-  const own = taskAt(link.lesson);
-  const isTaskChanged = own.ok && !isAlike(rulesOf(own.task), rules);
+  const linkedTask = taskAt(link.lesson);
+  const isTaskChanged = linkedTask.ok && !isAlike(rulesOf(linkedTask.task), rules);
   if (run.seed !== scene.run.seed || !isAlike(run.scenario, scene.run.scenario))
     return { reason: 'otherRun', isTaskChanged };
 

@@ -1,6 +1,16 @@
-/** Finds the student's name among a class list's columns, which may also name parents, teachers and colleges. */
+/**
+ * Finds the columns of a class list that hold the student's name. Other columns may hold the names
+ * of parents, teachers or colleges.
+ *
+ * Headings are matched against word lists in English, Hinglish and Hindi. Headings about another
+ * person or about a thing are ruled out first. The rest are ranked: first and last name together,
+ * then whole names, and finally identifiers such as a roll number or an email address.
+ */
 
-/** Matches whole words in any script, where `\b` knows only ASCII. */
+/**
+ * Builds a regular expression that matches whole words in any script. `\b` would work only for
+ * ASCII.
+ */
 const words = (pattern: string): RegExp =>
   new RegExp(
     `(?<![\\p{L}\\p{M}@])(?:${pattern.replace(/\s*\n\s*/g, '')})(?![\\p{L}\\p{M}@])`,
@@ -26,25 +36,36 @@ const OTHER_PERSON = words(
   |पापा|मम्मी|मां|पत्नी|पालक|वालिद|पैरेंट|गार्जियन|टीचर|गुरु(?:जी)?|प्राध्यापक|प्राचार्य|प्रधानाचार्य|मार्गदर्शक
   |abhibhaa?vak|shikshak|पिता(?:जी)?|माता(?:जी)?|माँ|पति|अभिभावक|संरक्षक|शिक्षक|शिक्षिका|अध्यापक|अध्यापिका`,
 );
-/** These rule out a name, but not an identifier: a "College ID" is the student's. */
+/**
+ * Words for things other than people. A heading with such a word is not the student's name, but it
+ * can still identify the student, as "College ID" does.
+ */
 const THING = words(
   `(?:group|team|college|school|institute|institution|university|department|branch|course|class|section|project
   |assignment|quiz|task|file|user|company|organi[sz]ation|hostel|subject|topic|exam|program(?:me)?|app|repo(?:sitory)?
   |scenario|village|city|district)s?|(?:maha|vishwa)?vidyalaya?|pariyojana|परियोजना|प्रोजेक्ट|ग्रुप|विषय|विभाग|ग[ाँं]+व
   |(?:महा|विश्व)?विद्यालय|क[ॉा]लेज|स्कूल|संस्थान|संस्था|टीम|समूह|कक्षा`,
 );
-/** What follows the subject of a heading, as in "Name (as in school records)" or "Name and class". */
+/**
+ * Matches a remark after the subject of a heading, as in "Name (as in school records)" or "Name and
+ * class".
+ */
 const ASIDE = /(?<=name|naam|नाम) ?(?:\( ?(?:as|in|with|same)|as|in|and|with|&|,)(?![a-z]).*/i;
-/** Says whose name is not wanted, as in "Name (not father's)". */
+/**
+ * Matches the part of a heading that says whose name is not wanted, as in "Name (not father's)".
+ */
 const DENIAL = new RegExp(
   `\\([^()]*${words("not|don['’]t|nahi?n?|नहीं").source}[^()]*\\)|[,;:–-] *(?:not|do not|don['’]t) .*`,
   'giu',
 );
-/** Captures the owner in "Warden's name", "Name of the warden" and "Warden ka naam". */
+/**
+ * Captures the person whom a name belongs to, as in "Warden's name", "Name of the warden" and
+ * "Warden ka naam".
+ */
 const OWNER =
   /([\p{L}\p{M}]+)(?:['’]s (?:\w+ )?name| (?:k[ai]|का|की) (?:\S+ )?(?:naam|नाम))|name of (?:the |your )?(.+)/iu;
 const OF_WRITER = words(`${STUDENT}|your|aapka|apna|आपका|अपना`);
-/** Words that do not say whose name it is. */
+/** Words that can appear in a heading without suggesting that the name is somebody else's. */
 const NEUTRAL = new RegExp(
   words(
     `${STUDENT}|${NAME.source}|first|given|middle|last|family|full|recipient|your|what|is|please|enter|write|type|the|of|s
@@ -52,15 +73,24 @@ const NEUTRAL = new RegExp(
   ),
   'giu',
 );
-/** Columns that a quiz adds for each question, in Google Forms and in Microsoft Forms. */
+/**
+ * Matches the headings of the extra columns that Google Forms and Microsoft Forms add for each
+ * question of a quiz.
+ */
 const ABOUT_A_QUESTION = /\[(score|feedback)\]$|^(points|feedback) - /i;
 
 export interface NameColumns {
-  /** The groups of columns that may hold a student's name, or else identify them. The likeliest is first. */
+  /**
+   * The groups of column indexes that may hold a student's name or identifier, with the likeliest
+   * group first.
+   */
   readonly choices: readonly (readonly number[])[];
-  /** Every column that is headed as a name, or as another person. */
+  /** The indexes of all columns whose heading mentions a name or another person. */
   readonly named: readonly number[];
-  /** False if no heading plainly says that it is the student's name. */
+  /**
+   * True if every candidate heading has only neutral words, so that there is no doubt that it means
+   * the student's name.
+   */
   readonly isCertain: boolean;
 }
 
@@ -73,8 +103,8 @@ export function nameColumnsOf(header: readonly string[], linkColumn: number): Na
     return at === linkColumn || ABOUT_A_QUESTION.test(cell) ? [] : { at, heading };
   });
   type Columns = typeof all;
-  const having = (word: RegExp, among: Columns) => among.filter((one) => word.test(one.heading));
-  const lacking = (word: RegExp, among: Columns) => among.filter((one) => !word.test(one.heading));
+  const having = (word: RegExp, among: Columns) => among.filter((column) => word.test(column.heading));
+  const lacking = (word: RegExp, among: Columns) => among.filter((column) => !word.test(column.heading));
   const isNeutral = (text: string) => !/\p{L}/u.test(text.replace(NEUTRAL, ''));
   const isPlain = ({ heading }: Columns[number]) => isNeutral(heading);
   const isOwn = ({ heading }: Columns[number]) => {
@@ -87,20 +117,23 @@ export function nameColumnsOf(header: readonly string[], linkColumn: number): Na
   };
   const identity = lacking(OTHER_PERSON, having(IDENTITY, all));
 
-  // Canvas heads its names "Student".
+  // Also accept a heading without the word "name", because Canvas calls its column of names
+  // "Student".
   const named = all.filter(
-    (one) => NAME.test(one.heading) || (OF_STUDENT.test(one.heading) && isPlain(one)),
+    (column) => NAME.test(column.heading) || (OF_STUDENT.test(column.heading) && isPlain(column)),
   );
-  // A sheet may repeat "First name" for a parent, under a heading of its own.
+  // A sheet may have a second "First name" or "Last name" column for a parent, so keep only the
+  // first column with such a heading.
   const possible = lacking(THING, lacking(OTHER_PERSON, named)).filter(
-    (one, i, some) =>
-      ![FIRST_NAME, LAST_NAME].some((word) => word.test(one.heading)) ||
-      some.findIndex(({ heading }) => heading === one.heading) === i,
+    (column, i, candidates) =>
+      ![FIRST_NAME, LAST_NAME].some((word) => word.test(column.heading)) ||
+      candidates.findIndex(({ heading }) => heading === column.heading) === i,
   );
-  // A word that we do not know may be another owner, as in "Warden name".
+  // Prefer headings that contain only known words, because an unknown word may refer to another
+  // person, as in "Warden name".
   const own = possible.some(isOwn)
     ? possible.filter(isOwn)
-    : possible.filter((one) => identity.length === 0 || !hasOtherOwner(one));
+    : possible.filter((column) => identity.length === 0 || !hasOtherOwner(column));
   const last = having(LAST_NAME, own);
   const first = having(FIRST_NAME, lacking(LAST_NAME, own));
   const others = lacking(FIRST_NAME, lacking(LAST_NAME, own));
@@ -110,11 +143,11 @@ export function nameColumnsOf(header: readonly string[], linkColumn: number): Na
     ...lacking(OF_WRITER, others),
   ];
   const parts = [...(first.length > 0 ? first : lacking(FULL_NAME, whole.slice(0, 1))), ...last];
-  const wholes = whole.map((one) => [one]);
+  const wholes = whole.map((column) => [column]);
   const isComplete = last.length > 0 && parts.length > last.length;
   const groups = [
     ...(isComplete ? [parts, ...wholes] : [...wholes, parts]),
-    identity.filter((one) => !hasOtherOwner(one)),
+    identity.filter((column) => !hasOtherOwner(column)),
   ];
   return {
     choices: groups.filter(({ length }) => length > 0).map((group) => group.map(({ at }) => at)),

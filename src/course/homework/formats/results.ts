@@ -1,4 +1,4 @@
-/** The class's results as sentences and as CSV. */
+/** Formats a class's homework results as sentences and as CSV. */
 import { group, sum } from 'd3-array';
 import type { HomeworkMessages } from '../text/en.ts';
 import { problemText } from '../../../ui/text/problems.ts';
@@ -34,11 +34,14 @@ const VERDICT_OF: Readonly<Record<GradeReason, HomeworkVerdict>> = {
 
 export interface GradedRow extends Submission, Grade {
   readonly verdict: HomeworkVerdict;
-  /** All who handed in this solution, this row among them. */
+  /** All submissions with the same solution, including this one. */
   readonly identical: readonly Submission[];
 }
 
-/** `grades` has one entry for each row. */
+/**
+ * Combines each submission with its grade, and groups identical solutions. `grades` has one entry
+ * for each row, in the same order.
+ */
 export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): GradedRow[] {
   const groups = new Map<string | number, Submission[]>();
   return rows.map((row, at) => {
@@ -51,11 +54,17 @@ export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): Gra
   });
 }
 
-/** The verdicts to count. Only a task with a reduced test can be undecided, so that one is listed only if it occurs. */
+/**
+ * Returns the verdicts for which the summary shows a count. `undecided` is included only if it
+ * occurs, because it is possible only for a task with a reduced test.
+ */
 export const verdictsFor = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
-  VERDICTS.filter((one) => one !== 'undecided' || rows.some(({ verdict }) => verdict === one));
+  VERDICTS.filter((candidate) => candidate !== 'undecided' || rows.some(({ verdict }) => verdict === candidate));
 
-/** How the list was read: its header, the other lines that are no student's, and where the names came from. */
+/**
+ * Returns sentences that explain how the class list was parsed: which line is its header, which
+ * lines were skipped, and which columns the names came from.
+ */
 export function readingNotes(
   { links }: HomeworkMessages,
   { header, skippedLines, nameColumns }: Submissions,
@@ -68,7 +77,10 @@ export function readingNotes(
   ].filter((note) => typeof note === 'string');
 }
 
-/** Says why students who handed in the same link are not marked as identical. Null if there are no such students. */
+/**
+ * Returns a note that explains why some students who submitted the same link are not marked as
+ * identical, or null if there are no such students.
+ */
 export function exemptionNote(
   { results }: HomeworkMessages,
   task: HomeworkTask,
@@ -87,6 +99,10 @@ export const studentName = (text: HomeworkMessages, { name, line }: Submission):
 
 const NAMES_LISTED = 3;
 
+/**
+ * Lists the other students who submitted the same solution: the first few by name, and the rest as
+ * a count.
+ */
 export function identicalText(text: HomeworkMessages, { identical, line }: GradedRow): string {
   const names = identical
     .slice(0, NAMES_LISTED + 1)
@@ -97,6 +113,7 @@ export function identicalText(text: HomeworkMessages, { identical, line }: Grade
   return [...names, ...(count > 0 ? [text.results.more({ count })] : [])].join('; ');
 }
 
+/** A function that describes a goal condition that the student's run did not meet. */
 export type DescribeMiss = (miss: NonNullable<Grade['missed']>[number]) => string;
 
 export function detailsText(text: HomeworkMessages, row: Grade, describe: DescribeMiss): string {
@@ -112,7 +129,10 @@ export function detailsText(text: HomeworkMessages, row: Grade, describe: Descri
     .join(' · ');
 }
 
-/** The teacher's own columns, followed by the results. Null if that is too large to be read as a list again. */
+/**
+ * Returns a CSV with the teacher's original columns, followed by the results. Returns null if the
+ * CSV would be too large to be loaded as a class list again.
+ */
 export function resultsCsv(
   text: HomeworkMessages,
   { header }: Submissions,

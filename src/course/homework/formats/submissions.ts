@@ -1,4 +1,12 @@
-/** Reads a class's links from a workbook, a spreadsheet's CSV, from pasted cells, or from lines of a name and a link. */
+/**
+ * Parses a class list into each student's name and link. The list can be a workbook, a CSV file,
+ * cells pasted from a spreadsheet, or plain lines with a name and a link.
+ *
+ * Lists come from many tools and have no fixed layout. So `readSubmissions` first detects the
+ * delimiter, then finds the column that holds the links, then the header, and finally the columns
+ * that hold the names. If several columns hold links, it reports a problem instead of guessing.
+ * Rows without a link are kept, so that missing homework appears in the results.
+ */
 import { csvRows } from '../../../formats/scenario/csv-rows.ts';
 import { decoded } from '../../../formats/scenario/decode.ts';
 import { delimitedText } from './delimited.ts';
@@ -15,22 +23,31 @@ export interface Submission {
   readonly line: number;
   readonly name: string;
   readonly cells: readonly string[];
-  /** The text that should hold the link. */
+  /** The text of the student's answer, which should contain a link. */
   readonly answer: string;
 }
 
 export interface Submissions {
-  /** Lines above the header are its title, and are skipped. */
+  /**
+   * The header row, or null if the list has none. Lines above the header are treated as a title and
+   * skipped.
+   */
   readonly header: Row | null;
   readonly rows: readonly Submission[];
-  /** The lines below the header that are no student's. */
+  /**
+   * The numbers of the lines below the header that were skipped because they do not describe a
+   * student.
+   */
   readonly skippedLines: readonly number[];
-  /** The columns from which the names were taken, if others could have been. */
+  /**
+   * The columns from which the names were taken. The list is empty if no other column could have
+   * been chosen.
+   */
   readonly nameColumns: readonly Column[];
 }
 
 interface Column {
-  /** From 1. */
+  /** The column's position, counted from 1. */
   readonly number: number;
   readonly heading: string;
 }
@@ -59,10 +76,14 @@ const columnAt = (header: Row | null, at: number): Column => ({
 
 const refused = (problem: SubmissionsProblem): Result => ({ ok: false, problem });
 
-/** Mail filters wrap a link in their own, and escape it. A fragment must be too long for a number, as in "Task #2.1". */
+/**
+ * Matches a share link and captures its URL fragment. `%23` is accepted for `#`, because mail
+ * filters escape a link when they wrap it in their own URL. The minimum length keeps a number such
+ * as "Task #2.1" from matching.
+ */
 const LINK = /(?:#|%23)(\d{1,6}\.[\w-]{4,})|(?<!\S)(1\.[\w-]{24,})/g;
 
-/** The distinct links in a text, each as its fragment. */
+/** Returns the URL fragment of each distinct share link in a text. */
 export const linksIn = (text: string): string[] => [
   ...new Set(Array.from(text.matchAll(LINK), ([, fragment, bare]) => (fragment ?? bare)!)),
 ];
@@ -70,7 +91,10 @@ export const linksIn = (text: string): string[] => [
 const hasLink = (text: string): boolean => text.search(LINK) >= 0;
 const hasAddress = (text: string): boolean => hasLink(text) || text.includes('://');
 
-/** For no answer, Moodle writes a dash or an empty paragraph, and Blackboard writes `<Unanswered>`. */
+/**
+ * Matches the placeholders for a missing answer. Moodle writes a dash or an empty paragraph, and
+ * Blackboard writes `<Unanswered>`.
+ */
 const NO_ANSWER =
   /^[-–—]*$|^[<([]?(unanswered|n\/a|no (answer|response|submission)|not (answered|attempted|submitted))\.?[>)\]]?$/i;
 const isBlank = (cell: string): boolean =>
@@ -83,12 +107,13 @@ const tidy = (cell: string): string =>
     .replace(/[\u200b\u00ad\u202a-\u202e\u2066-\u2069]/g, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
-    // The mark that keeps a spreadsheet from running a cell, which saved grades have too.
+    // Remove the leading apostrophe that stops a spreadsheet from running a cell as a formula. The
+    // grades that this app saves have it too.
     .replace(/^'(?=[=+\-@])/, '');
 
 function rowsOf(text: string, delimiter: string): Row[] {
   return csvRows(text, delimiter, ({ line, cells: written }) => {
-    // A cell beyond the limit is left as it is, to be refused.
+    // Leave an oversized cell unchanged, so that the caller can refuse the list.
     const cells = written.map((cell) => (cell.length > SUBMISSION_LIMITS.cell ? cell : tidy(cell)));
     while (cells.at(-1) === '') cells.pop();
     return cells.length === 0 ? null : { line, cells };
@@ -98,7 +123,10 @@ function rowsOf(text: string, delimiter: string): Row[] {
 const headingCountOf = (cells: readonly string[]): number =>
   cells.filter((cell) => [NAME, IDENTITY, OTHER_HEADING].some((word) => word.test(cell))).length;
 
-/** A form's question may quote the task's link, which makes its header look like a student's row. */
+/**
+ * Returns the header if it contains a link, and otherwise null. A form's question may quote the
+ * task's link, which makes the header look like a student's row.
+ */
 function headerWithLinkOf(rows: readonly Row[]): Row | null {
   const at = rows.findIndex(({ cells }) => cells.some(hasAddress));
   const plain = (rows[at]?.cells ?? []).filter((cell) => !hasAddress(cell));
@@ -110,7 +138,10 @@ function headerWithLinkOf(rows: readonly Row[]): Row | null {
     : null;
 }
 
-/** The row above the first link that has most headings. Students who handed in nothing may stand between the two. */
+/**
+ * Returns the header: of the rows above the first link, the row with the most recognised headings.
+ * It need not be directly above the link, because the first students may have submitted nothing.
+ */
 function headerOf(rows: readonly Row[], linkColumn: number): Row | null {
   const above = rows.slice(
     0,
@@ -124,7 +155,10 @@ function headerOf(rows: readonly Row[], linkColumn: number): Row | null {
   );
 }
 
-/** The columns that hold the class's links. A few links pasted into a comment do not make it one. */
+/**
+ * Returns the indexes of the columns that hold the class's links. A column of comments with a few
+ * pasted links is not included.
+ */
 function linkColumnsOf(rows: readonly Row[]): number[] {
   const columnsByRow = rows.map(({ cells }) =>
     cells.flatMap((cell, at) => (hasLink(cell) ? at : [])),
@@ -133,7 +167,8 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
   for (const at of columnsByRow.flat()) counts.set(at, (counts.get(at) ?? 0) + 1);
   const ranked = [...counts].sort(([, a], [, b]) => b - a);
   const isAmbiguous = columnsByRow.some((columns) => columns.length > 1);
-  // This week's column may still be nearly empty beside last week's.
+  // Also accept a column with few links if most of its filled cells are links. This week's column
+  // may still be nearly empty while last week's is full.
   const isMostlyLinks = (at: number, count: number): boolean =>
     count * 2 >= rows.filter(({ cells }) => cells[at]).length;
   return ranked
@@ -145,7 +180,10 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
     .sort((a, b) => a - b);
 }
 
-/** Reads each row's name, and notes the columns that it came from. */
+/**
+ * Returns two functions. `nameOf` reads a row's name. `taken` then lists the columns from which the
+ * names came, or nothing if the choice was obvious.
+ */
 function nameReader(header: Row | null, linkColumn: number) {
   const { choices, named, isCertain } = nameColumnsOf(header?.cells ?? [], linkColumn);
   const used = new Set<number>();
@@ -160,7 +198,8 @@ function nameReader(header: Row | null, linkColumn: number) {
     const choice = choices.find(textOf);
     for (const at of choice ?? []) used.add(at);
     if (choice) return textOf(choice);
-    // Under a header, what follows the link is a remark or an earlier grade, unless nothing stands before it.
+    // If the list has a header, ignore the cells after the link, which hold remarks or earlier
+    // grades. They are used only if the link is in the first column.
     const end = header && linkColumn > 0 ? linkColumn : Infinity;
     const rest = [...cells.keys()].filter(
       (at) => at < end && at !== linkColumn && !named.includes(at),
@@ -177,13 +216,19 @@ function nameReader(header: Row | null, linkColumn: number) {
   return { nameOf, taken };
 }
 
-/** Qualtrics writes three headers: its own codes, the questions, and identifiers in JSON. */
+/**
+ * Returns true for the last of the three header rows that Qualtrics writes. The rows hold its own
+ * codes, the questions, and identifiers in JSON.
+ */
 const isImportIds = ({ cells }: Row): boolean => cells[0]!.startsWith('{"ImportId"');
 
-/** The rows that Canvas and Moodle put among the students. */
+/** Matches the first cell of the special rows that Canvas and Moodle insert among the students. */
 const NO_STUDENT = /^(points possible|(manual|automatic) posting|muted|(overall|group) average)$/i;
 
-/** True for a further header, such as a translation of the first, and for a tool's own rows. */
+/**
+ * Returns true for a row that does not describe a student: an extra header, such as a translation
+ * of the first, or a special row of the exporting tool.
+ */
 function isNoStudent(row: Row, linkColumn: number): boolean {
   const { cells } = row;
   if (cells.some(hasAddress)) return false;
@@ -194,7 +239,10 @@ function isNoStudent(row: Row, linkColumn: number): boolean {
   return isHeader || isImportIds(row) || NO_STUDENT.test(cells.find(Boolean)!);
 }
 
-/** The text of a class's file. The reader of workbooks is loaded only for one. */
+/**
+ * Returns the text of a class list's file. An .xlsx workbook is converted to CSV, and the code for
+ * that is loaded only when needed.
+ */
 export async function listTextOf(bytes: Uint8Array): Promise<ListText> {
   if (String.fromCharCode(...bytes.subarray(0, 4)) !== 'PK\u0003\u0004')
     return { ok: true, value: await decoded(bytes) };
@@ -202,7 +250,10 @@ export async function listTextOf(bytes: Uint8Array): Promise<ListText> {
   return workbookText(bytes);
 }
 
-/** `column` is the heading of the links' column, or its number from 1. It is needed if several hold links. */
+/**
+ * Parses the text of a class list. `column` selects the column of links, by its heading or by its
+ * number from 1. It is required only if several columns hold links.
+ */
 export function readSubmissions(given: string, column?: string): Result {
   if (given.length > SUBMISSION_LIMITS.bytes) return refused({ kind: 'tooLarge' });
   if (['PK\u0003\u0004', 'ÐÏ\u0011'].some((magic) => given.startsWith(magic)))
@@ -247,7 +298,8 @@ export function readSubmissions(given: string, column?: string): Result {
     .filter((row) => !skipped.has(row))
     .map((row): Submission => {
       const own = row.cells[linkColumn] ?? '';
-      // A comma typed in a name pushes the link into the next column.
+      // If the expected cell has no link, search the whole row, because a comma typed in a name
+      // pushes the link into the next column.
       const stray = column === undefined && !hasLink(own) ? row.cells.find(hasLink) : undefined;
       return { ...row, name: nameOf(row), answer: stray ?? (isBlank(own) ? '' : own) };
     });

@@ -1,4 +1,7 @@
-/** The task that a teacher sets. It travels as a link, and its file holds that link. */
+/**
+ * Defines the homework task that a teacher sets, and converts it to and from a link. A task's file
+ * only wraps that link.
+ */
 import { LESSONS } from '../../content/lessons/index.ts';
 import { PUZZLES, PUZZLE_IDS, puzzleIdIn } from '../../../whiteboard/model.ts';
 import type { PuzzleId } from '../../../whiteboard/model.ts';
@@ -16,7 +19,10 @@ import { readShortFragment } from '../../../formats/link/short-address.ts';
 import { readMigrated } from '../../../formats/scenario/migrated-json.ts';
 
 export interface ExerciseTask {
-  /** A built-in lesson's id, or a whole lesson. */
+  /**
+   * The lesson that contains the exercise: either the id of a built-in lesson, or a whole custom
+   * lesson.
+   */
   readonly source: string | Lesson;
   readonly step: number;
 }
@@ -25,35 +31,56 @@ export interface PuzzleTask {
   readonly puzzle: PuzzleId;
 }
 
-/** A challenge comes with its starter code, by which a worker also knows to load the sandbox. */
+/**
+ * A lesson's exercise, a whiteboard puzzle or a coding challenge. A challenge includes its starter
+ * code, whose presence makes a worker load the sandbox.
+ */
 export type HomeworkTask = ExerciseTask | PuzzleTask | ChallengeInput;
 
-/** No link shows that a puzzle cannot be done, so that one is left out. */
+/**
+ * Returns the puzzles that can be set as homework. The impossible puzzle is left out, because a
+ * student's link cannot prove that there is no solution.
+ */
 export const puzzleTasks = (): PuzzleTask[] =>
   PUZZLE_IDS.flatMap((puzzle) => (PUZZLES[puzzle].par === null ? [] : { puzzle }));
 
-/** The challenges that can be passed, as they are set today: graded with the search. */
+/**
+ * Returns the coding challenges that have a solution, as new tasks. New tasks are graded with the
+ * full test, which includes the search for a failing run.
+ */
 export const challengeTasks = (): ChallengeInput[] =>
   CHALLENGES.flatMap(({ id, starter, solution }) =>
     solution === null ? [] : { challenge: id, custom: { source: starter }, search: {} },
   );
 
-const hasCalms = ({ challenge }: ChallengeInput): boolean =>
+/**
+ * Returns true if the challenge's search tests liveness, by ending some runs with a period without
+ * faults.
+ */
+const testsLiveness = ({ challenge }: ChallengeInput): boolean =>
   challenge !== 'beat-cap' && CHALLENGE_RULES[challenge].calm !== undefined;
 
-/** A link's `search` says which test was set, so that it keeps its grades: 0 the fixed runs, 1 the search too, 2 with its calms. */
+/**
+ * Returns the value of the `search` parameter in a task's link. It records which test was set, so
+ * that the grades of older homework do not change: 0 for the fixed runs only, 1 to add the search
+ * for safety violations, and 2 to test liveness too.
+ */
 const searchLevelOf = (task: ChallengeInput): number =>
-  !task.search ? 0 : hasCalms(task) && !task.search.safetyOnly ? 2 : 1;
+  !task.search ? 0 : testsLiveness(task) && !task.search.safetyOnly ? 2 : 1;
 
-/** What a task leaves out that today's test has, or null. */
+/** Returns the part of the full test that a task omits, or null if it omits nothing. */
 export const leftOutOf = ({ search }: ChallengeInput) =>
   search ? (search.safetyOnly ? 'liveness' : null) : 'search';
 
-/** The Raft stages were never graded without the search. */
-function challengeCalled(id: string, level = 0): TaskResult {
+/**
+ * Returns the challenge with this id, with the test that `level` selects (see `searchLevelOf`). A
+ * stage of the Raft course includes the search even at level 0, because those stages were never set
+ * without it.
+ */
+function challengeTaskById(id: string, level = 0): TaskResult {
   const task = challengeTasks().find(({ challenge }) => challenge === id);
   if (!task) return NO_TASK;
-  const isStage = CHALLENGES.some((one) => one.id === id && 'section' in one);
+  const isStage = CHALLENGES.some((challenge) => challenge.id === id && 'section' in challenge);
   const { challenge, custom } = task;
   if (level === 0 && !isStage) return { ok: true, task: { challenge, custom } };
   return {
@@ -79,7 +106,10 @@ const invalid = (cause: Problem | LinkProblem): TaskResult<never> => ({
 export const lessonOf = ({ source }: Pick<ExerciseTask, 'source'>): Lesson =>
   typeof source === 'string' ? LESSONS.find(({ id }) => id === source)! : source;
 
-/** The CAP proof is left out: it is done when every answer has been tried, which no link shows. */
+/**
+ * Returns the exercises of a lesson that can be set as homework. The CAP proof is left out: it is
+ * complete only when the student has tried every answer, and a link cannot show that.
+ */
 export const exercisesIn = (source: ExerciseTask['source']): ExerciseTask[] =>
   lessonOf({ source }).steps.flatMap(({ exercise }, step) =>
     exercise && !exercise.capProof ? [{ source, step }] : [],
@@ -87,11 +117,15 @@ export const exercisesIn = (source: ExerciseTask['source']): ExerciseTask[] =>
 
 function chosenExercise(source: ExerciseTask['source'], step?: number): TaskResult<ExerciseTask> {
   const all = exercisesIn(source);
-  const task = all.length === 1 ? all[0] : all.find((one) => one.step === step);
+  const task = all.length === 1 ? all[0] : all.find((exercise) => exercise.step === step);
   if (task) return { ok: true, task };
   return all.length === 0 ? NO_TASK : { ok: false, problem: { kind: 'severalTasks' } };
 }
 
+/**
+ * Returns the exercise that a link's lesson and step refer to. The step is ignored if the lesson
+ * has only one exercise.
+ */
 export function taskAt(place: LessonPlace | null): TaskResult<ExerciseTask> {
   if (!place) return NO_TASK;
   const { source, step } = place;
@@ -101,7 +135,10 @@ export function taskAt(place: LessonPlace | null): TaskResult<ExerciseTask> {
   return lesson.ok ? chosenExercise(lesson.value, step) : invalid(lesson.problem);
 }
 
-/** The query and fragment that open the task, or an attempt at it. Null if they would be too long. */
+/**
+ * Returns the URL query or fragment that opens the task, or a student's attempt at it. Returns null
+ * if the link would be too long.
+ */
 export function taskAddress(
   task: HomeworkTask,
   attempt?: Pick<LinkContent, 'run' | 'playhead'>,
@@ -127,7 +164,10 @@ export function readTaskFile(text: string): { title: string; link: string } | nu
   }
 }
 
-/** Reads a link, a short address such as `pending-4`, a task's file or a lesson file. */
+/**
+ * Parses a task from a link, a short address such as `pending-4`, the text of a task file, or the
+ * text of a lesson file.
+ */
 export function readTask(given: string): TaskResult {
   const text = (readTaskFile(given)?.link ?? given).trim();
   if (text.includes('{')) {
@@ -137,7 +177,7 @@ export function readTask(given: string): TaskResult {
   const query = queryIn(text);
   const challenge = query.get('code');
   if (challenge)
-    return challengeCalled(challenge, Number(/^[12]$/.exec(query.get('search') ?? '')));
+    return challengeTaskById(challenge, Number(/^[12]$/.exec(query.get('search') ?? '')));
   const named = puzzleIdIn(query.get('whiteboard'));
   if (named) {
     const task = puzzleTasks().find(({ puzzle }) => puzzle === named);
@@ -148,5 +188,5 @@ export function readTask(given: string): TaskResult {
   const link = decodeLink(text);
   if (!link.ok) return invalid(link.problem);
   const { value } = link;
-  return value.challenge === undefined ? taskAt(value.lesson) : challengeCalled(value.challenge);
+  return value.challenge === undefined ? taskAt(value.lesson) : challengeTaskById(value.challenge);
 }

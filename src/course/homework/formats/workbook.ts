@@ -1,12 +1,18 @@
-/** Turns an .xlsx workbook, as Microsoft Forms and Moodle give it, into the CSV that `readSubmissions` takes. */
+/**
+ * Converts an .xlsx workbook, such as an export from Microsoft Forms or Moodle, into the CSV that
+ * `readSubmissions` parses.
+ */
 import { strFromU8, unzipSync, zipSync } from 'fflate';
 import Papa from 'papaparse';
 import readWorkbook from 'read-excel-file/universal';
 import { linksIn } from './submissions.ts';
 import type { ListText } from './submissions.ts';
 
-const UNPACKED_MAX = 64_000_000;
-/** The library fills the whole rectangle up to a sheet's last cell. */
+const MAX_UNPACKED_BYTES = 64_000_000;
+/**
+ * The limit on a sheet's rows times its columns. The workbook library allocates every cell up to
+ * the last used one, even if most are empty.
+ */
 const CELLS_MAX = 5_000_000;
 
 function cellCountOf(xml: string): number {
@@ -16,34 +22,44 @@ function cellCountOf(xml: string): number {
     rows = Math.max(rows, Number(row));
     columns = Math.max(
       columns,
-      letters.split('').reduce((n, one) => 26 * n + one.charCodeAt(0) - 64, 0),
+      letters.split('').reduce((n, letter) => 26 * n + letter.charCodeAt(0) - 64, 0),
     );
   }
   return rows * columns;
 }
 
-/** Unpacks the XML within limits and stores it again, so that the library has nothing to inflate. Null beyond them. */
-function bounded(bytes: Uint8Array): ArrayBuffer | null {
+/**
+ * Unzips the workbook's XML files and zips them again without compression, so that the library
+ * cannot inflate an unlimited amount of data. Returns null if the files exceed the size limits.
+ */
+function repackWithinLimits(bytes: Uint8Array): ArrayBuffer | null {
   let size = 0;
   const files = unzipSync(bytes, {
     filter: ({ name, originalSize }) =>
-      /\.(xml|rels)$/.test(name) && (size += originalSize) <= UNPACKED_MAX,
+      /\.(xml|rels)$/.test(name) && (size += originalSize) <= MAX_UNPACKED_BYTES,
   });
   const isVast = Object.entries(files).some(
     ([name, file]) => name.includes('worksheets/') && cellCountOf(strFromU8(file)) > CELLS_MAX,
   );
-  return size > UNPACKED_MAX || isVast ? null : zipSync(files, { level: 0 }).slice().buffer;
+  return size > MAX_UNPACKED_BYTES || isVast ? null : zipSync(files, { level: 0 }).slice().buffer;
 }
 
-/** A cell stays on one line, so that a student's line is their row. */
+/**
+ * Converts a cell to text. Line breaks become spaces, so that line numbers in the CSV equal row
+ * numbers in the sheet.
+ */
 const textOf = (cell: unknown): string =>
   cell instanceof Date
     ? cell.toISOString().slice(0, 19).replace('T', ' ')
     : String((cell as string | number | null) ?? '').replace(/[\r\n]+/g, ' ');
 
+/**
+ * Returns, as CSV, the sheet that contains links. Reports a problem if several sheets contain
+ * links.
+ */
 export async function workbookText(bytes: Uint8Array): Promise<ListText> {
   try {
-    const stored = bounded(bytes);
+    const stored = repackWithinLimits(bytes);
     if (!stored) return { ok: false, problem: { kind: 'tooLarge' } };
     const sheets = (await readWorkbook(stored))
       .map(({ sheet, data }) => ({

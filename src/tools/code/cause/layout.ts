@@ -1,9 +1,16 @@
-/** Reads a failing run: its steps and stops in the order of time, and what became of their messages. */
+/**
+ * Helpers for the debugger of a failing run of the user's protocol. They list the run's steps in
+ * time order, and find the messages that were delayed or lost. A step is one call of a handler on a
+ * replica.
+ */
 import type { Micros, Scenario } from '../../../engine/internal.ts';
 import type { CauseMessage, CauseStep, FailingRun } from '../../model.ts';
 
-/** No message takes this long unless it was held back, or its receiver was paused. */
-const DELAYED: Micros = 100_000;
+/**
+ * The time in flight from which a message counts as delayed. A message takes this long only if a
+ * fault held it back, or if its receiver was paused.
+ */
+const DELAY_THRESHOLD: Micros = 100_000;
 const STOPS = ['crash', 'restart', 'pause', 'resume'] as const;
 
 type Row = { readonly at: Micros; readonly replica: number } & (
@@ -11,19 +18,33 @@ type Row = { readonly at: Micros; readonly replica: number } & (
   | { readonly kind: (typeof STOPS)[number] }
 );
 
-/** A verdict may cite several steps, such as two elections. The last one completes the violation. */
+/**
+ * Returns the id of the step at which the run fails. If the failure involves several steps, such as
+ * two elections, this is the last of them, which completes the violation.
+ */
 export const failingStepOf = ({ cause: { failing }, trace }: FailingRun): number =>
   failing.length > 0 ? Math.max(...failing) : trace.length - 1;
 
+/**
+ * Returns how long the message that triggered a step was in flight, or null if the step was not
+ * triggered by a delayed message.
+ */
 export const delayOf = ({ at, trigger }: CauseStep): Micros | null =>
-  trigger.kind === 'message' && at - trigger.message.sentAt >= DELAYED
+  trigger.kind === 'message' && at - trigger.message.sentAt >= DELAY_THRESHOLD
     ? at - trigger.message.sentAt
     : null;
 
-/** A message sent just before the run's end may only be on its way. */
+/**
+ * Returns the messages of a step that were never received. A message that was sent just before the
+ * run's `end` is not included, because it may still be in flight.
+ */
 export const lostIn = ({ sent }: CauseStep, end: Micros): CauseMessage[] =>
-  sent.filter(({ receivedBy, sentAt }) => receivedBy === null && end - sentAt >= DELAYED);
+  sent.filter(({ receivedBy, sentAt }) => receivedBy === null && end - sentAt >= DELAY_THRESHOLD);
 
+/**
+ * Returns the steps that led to the failure, together with the crashes, restarts, pauses and
+ * resumes, in time order.
+ */
 export function rowsOf({ run, cause: { steps }, at: end }: FailingRun): Row[] {
   const { hosts } = run.scenario as Scenario;
   const stops = run.interventions.flatMap((fault): Row[] => {
@@ -53,13 +74,14 @@ function brief(value: unknown): string {
     return `[${items.join(', ')}${value.length > FIELDS_MAX ? ', …' : ''}]`;
   }
   if (typeof value !== 'object' || value === null) return String(value).slice(0, TEXT_MAX);
-  // An entry is known by its term, a version by its value, and a request by its kind.
+  // Abbreviate an object to its most telling field: the term of a log entry, the value of a
+  // version, or the kind of a request.
   const [name, inner] =
-    Object.entries(value).find(([one]) => ['term', 'value', 'kind'].includes(one)) ?? [];
+    Object.entries(value).find(([field]) => ['term', 'value', 'kind'].includes(field)) ?? [];
   return name === undefined || typeof inner === 'object' ? '{…}' : `{${name} ${brief(inner)}}`;
 }
 
-/** A message's fields besides its kind, short enough for a line. */
+/** Returns a message's fields other than its kind, abbreviated so that they fit on one line. */
 export function fieldsOf({ json, kind }: Pick<CauseMessage, 'json' | 'kind'>): string[] {
   const message: unknown = JSON.parse(json);
   if (typeof message !== 'object' || message === null || Array.isArray(message))
@@ -70,11 +92,15 @@ export function fieldsOf({ json, kind }: Pick<CauseMessage, 'json' | 'kind'>): s
     .map(([name, value]) => `${name.slice(0, TEXT_MAX)}\u00a0${brief(value)}`);
 }
 
-/** Where a line of the tested code is after an edit above or below it. Undefined if it cannot be found. */
+/**
+ * Maps a line number in the code that was tested to its number in the current `source`. This works
+ * if the user has edited only above the line or only below it. Returns undefined if the line cannot
+ * be found.
+ */
 export function lineNow(line: number, tested: string, source: string): number | undefined {
   const before = tested.split('\n');
   const after = source.split('\n');
   return [line, line + after.length - before.length].find(
-    (one) => after[one - 1] === before[line - 1],
+    (candidate) => after[candidate - 1] === before[line - 1],
   );
 }

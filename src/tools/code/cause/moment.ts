@@ -1,19 +1,28 @@
-/** All replicas as they are after one step of a failing run. */
+/**
+ * Computes the state of all replicas after one step of a failing run, and the space-time diagram
+ * around that step.
+ */
 import type { Micros, Scenario, Diagram, DiagramMessage } from '../../../engine/internal.ts';
 import type { CauseStep, FailingRun } from '../../model.ts';
 import { lostIn } from './layout.ts';
 
-/** The lanes show this long before the step, and long enough after it for its messages to arrive. */
+/**
+ * How much time the diagram shows before and after the step. The time after it is long enough for
+ * the step's messages to arrive.
+ */
 const [BEFORE, AFTER]: [Micros, Micros] = [320_000, 80_000];
 export const SPAN = BEFORE + AFTER;
 
 const hostsOf = ({ run }: FailingRun): string[] =>
   (run.scenario as Scenario).hosts.map(({ id }) => id);
 
-/** By replica: its steps up to `step`, and when it crashed. */
+/**
+ * Returns, for each replica, its steps and crash times up to `step`, and whether the replica is
+ * down at that point.
+ */
 export const replicasAt = (failing: FailingRun, step: CauseStep) =>
   hostsOf(failing).map((host, replica) => {
-    const steps = failing.trace.filter((one) => one.replica === replica && one.id <= step.id);
+    const steps = failing.trace.filter((other) => other.replica === replica && other.id <= step.id);
     const crashes = failing.run.interventions.flatMap((intervention) =>
       intervention.kind === 'crash' && intervention.host === host && intervention.at <= step.at
         ? intervention.at
@@ -23,7 +32,10 @@ export const replicasAt = (failing: FailingRun, step: CauseStep) =>
     return { host, steps, crashes, last, isDown: crashes.some((at) => at > (last?.at ?? 0)) };
   });
 
-/** The message that `step` handles and those that it sends stand out, as a scene's writes do. */
+/**
+ * Builds the space-time diagram around `step`, with one lane for each replica. The messages that
+ * the step receives and sends get the kind `write`, so that the diagram highlights them.
+ */
 export function lanesAt(failing: FailingRun, step: CauseStep): Diagram {
   const { trace } = failing;
   const from = Math.max(0, step.at - BEFORE);
@@ -58,7 +70,7 @@ export function lanesAt(failing: FailingRun, step: CauseStep): Diagram {
         return { id, from: sender, to, kind, request: 0, sentAt, endsAt, end };
       },
     )
-    .filter((one) => one.endsAt > from && one.from !== one.to);
+    .filter((message) => message.endsAt > from && message.from !== message.to);
   const faults = lanes.flatMap(({ states }, lane) =>
     states.flatMap(({ role, at }, index) =>
       role === 'down'

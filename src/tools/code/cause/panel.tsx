@@ -1,4 +1,7 @@
-/** A debugger for a failing run. The map, the logs and the lanes all show the step that it is at. */
+/**
+ * The debugger that steps through a failing run of the user's protocol. The map, the replicas' logs
+ * and the space-time diagram all show the selected step.
+ */
 import { useRef } from 'react';
 import type { Scenario } from '../../../engine/internal.ts';
 import { loadFaultMessages } from '../../../ui/faults/text/load.ts';
@@ -33,7 +36,7 @@ function Stepper({ telling: { text, words, failing } }: Props) {
     </QuietButton>
   );
   const toFailing = (): void => {
-    // The button is about to go.
+    // Move the focus to the heading first, because the pressed button is about to be removed.
     document.getElementById('cause-title')?.focus({ preventScroll: true });
     workbench.showCause(true);
   };
@@ -63,7 +66,7 @@ function Stepper({ telling: { text, words, failing } }: Props) {
   );
 }
 
-/** The steps that led to the failure, each with what it changed. */
+/** Lists the steps that led to the failure, each with the state that it changed. */
 function KeySteps({ telling, onPick }: Props & { readonly onPick: () => void }) {
   const { workbench, stepId } = useWorkbench();
   const pick = (id: number): void => {

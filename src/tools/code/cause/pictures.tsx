@@ -1,4 +1,7 @@
-/** The logs and the lanes at one step, drawn by the grid of the classic scenes and the space-time diagram. */
+/**
+ * The debugger's two pictures of one step of a failing run: a grid of the replicas' logs, and a
+ * space-time diagram.
+ */
 import type { CSSProperties } from 'react';
 import type { CauseStep, FailingRun } from '../../model.ts';
 import { shortPlaceName } from '../../../ui/text/names.ts';
@@ -20,7 +23,11 @@ interface Props {
 
 const COLUMNS_MAX = 6;
 
-/** A long log shows its entries around `faultIndex`, or else from the last that all have committed. */
+/**
+ * Shows each replica's role, term, vote and Raft log after a step. Of a long log, it shows the
+ * entries around `faultIndex`, the index at which a property was violated. Without that index, it
+ * shows the entries around the commit index of the step's replica.
+ */
 export function Logs({
   text,
   labels,

@@ -1,4 +1,7 @@
-/** A failure and each step of its run in words, for the page and the command line. */
+/**
+ * Describes a failure of the user's protocol, and each step of the failing run, in sentences. The
+ * page and the command line both use them.
+ */
 import { timeLimitsOf } from '../../model.ts';
 import type { OperationRecord, Scenario } from '../../../engine/internal.ts';
 import type { CauseMessage, CauseStep, Counterexample, FailingRun } from '../../model.ts';
@@ -9,13 +12,16 @@ import { answerText, askText, clientName, violationText } from '../counterexampl
 import type { CodeMessages } from '../text/en.ts';
 import { delayOf, fieldsOf, lostIn } from './layout.ts';
 
+/** The text catalogues and the failing run, which every function in this file needs. */
 export interface Telling {
   readonly text: CodeMessages;
   readonly words: Messages;
   readonly failing: FailingRun;
 }
 
-/** `line` is in the tested code. */
+/**
+ * A sentence about a step. `line` is the number of the related line in the code that was tested.
+ */
 export interface Sentence {
   readonly text: string;
   readonly line?: number | undefined;
@@ -24,7 +30,7 @@ export interface Sentence {
 
 export function replicaName({ words, failing }: Telling, replica: number): string {
   const hosts = Object.values((failing.run.scenario as Scenario).services).flatMap(
-    (one) => one.hosts,
+    (service) => service.hosts,
   );
   return placeName(words, hosts[replica]!);
 }
@@ -38,8 +44,11 @@ const requestOf = ({ failing }: Telling, id: number) =>
 const askedText = ({ text, words, failing }: Telling, request: OperationRecord): string =>
   `${clientName(words, failing.run, request)}, ${askText(text, request)}`;
 
-/** A Set of plain values, without the object in which the state stores it. */
-const plain = (json: string): string => json.replaceAll(/\{"new Set":\[([^[\]]*)]}/g, 'Set {$1}');
+/**
+ * Rewrites a serialised Set of simple values, `{"new Set":[1,2]}`, in the readable form `Set
+ * {1,2}`.
+ */
+const formatSets = (json: string): string => json.replaceAll(/\{"new Set":\[([^[\]]*)]}/g, 'Set {$1}');
 
 function stateText({ cause }: CodeMessages, { declared, timers }: CauseStep): string {
   const pending =
@@ -90,8 +99,8 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
   const answerLine = step.calls.find(({ method }) => ['reply', 'refuse'].includes(method))?.line;
   const answers = step.answered
     .map((id) => requestOf(telling, id))
-    .map((one) => ({
-      text: `${cause.answers} ${askedText(telling, one)}${one.outcome ? `: ${answerText(text, one)}` : ''}`,
+    .map((request) => ({
+      text: `${cause.answers} ${askedText(telling, request)}${request.outcome ? `: ${answerText(text, request)}` : ''}`,
       line: answerLine,
     }));
   const { trigger } = step;
@@ -107,7 +116,7 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
       ? []
       : [{ text: cause.late({ time: duration(delay) }), kind: 'fault' as const }]),
     ...step.changes.map(({ field, before = cause.none, after = cause.none }): Sentence => ({
-      text: `${field}: ${plain(before)} → ${plain(after)}`,
+      text: `${field}: ${formatSets(before)} → ${formatSets(after)}`,
       kind: 'change',
     })),
     ...sends,
@@ -118,7 +127,10 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
   ];
 }
 
-/** Who could reach whom in the calm, and what each of them was waiting for at its end. */
+/**
+ * Describes a liveness failure in the run's final period without faults: which replicas were
+ * connected, and what each of them was still waiting for at the end.
+ */
 function calmSentences(
   telling: Telling,
   { from, members, change }: NonNullable<Counterexample['calm']>,
@@ -131,7 +143,7 @@ function calmSentences(
       words.and,
     );
   const others = [...(failing.run.scenario as Scenario).hosts.keys()].filter(
-    (one) => !members.includes(one),
+    (replica) => !members.includes(replica),
   );
   const waits = members.map((member) => {
     const last = failing.trace.findLast(({ replica }) => replica === member)!;
@@ -149,7 +161,10 @@ function calmSentences(
   return [period.join(' '), ...waits];
 }
 
-/** What the failure's heading leaves unsaid. */
+/**
+ * Returns the sentences that explain a failure in more detail than its heading does. There may be
+ * none.
+ */
 export function failureSentences(
   telling: Telling,
   { kind, raft, calm, operation }: Counterexample,

@@ -6,11 +6,14 @@ import { stepDetails, stepTitle } from './sentences.ts';
 import type { Telling } from './sentences.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
-/** With spaces at which a line can wrap. */
+/** Reformats JSON with spaces between its parts, so that long lines can wrap. */
 const spaced = (json: string): string =>
   JSON.stringify(JSON.parse(json), null, 1).replaceAll(/\n */g, ' ');
 
-/** What one step handled, changed and sent, with the lines of the code that did it. */
+/**
+ * Shows what one step of a failing run received, changed and sent, with links to the lines of code
+ * that did so.
+ */
 export function Step(props: {
   readonly telling: Telling;
   readonly step: CauseStep;

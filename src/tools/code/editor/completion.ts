@@ -5,9 +5,16 @@ import { isExported, membersOf } from '../interface.ts';
 import type { Owner } from '../interface.ts';
 import type { CodeMessages } from '../text/en.ts';
 
-/** Types are not checked, so an object is known by its usual name. */
+/**
+ * The variable names for which members are suggested. The editor has no type information, so it
+ * recognises an object by its conventional name.
+ */
 const OWNERS: readonly Owner[] = ['node', 'request', 'version', 'list'];
 
+/**
+ * Returns a CodeMirror completion source for the protocol API. It suggests an object's members
+ * after a dot, and handler declarations at the start of a line.
+ */
 export function completeInterface({ members }: CodeMessages): CompletionSource {
   const optionsOf = (owner: Owner): Completion[] =>
     membersOf(owner, members).map(({ name, parameters, description }) => ({
@@ -24,15 +31,15 @@ export function completeInterface({ members }: CodeMessages): CompletionSource {
     const line = context.state.doc.lineAt(from);
     const before = line.text.slice(0, from - line.from);
     if (!/^(export )?(function )?$/.test(before) || line.to > context.pos) return null;
-    const options = optionsOf('handlers').map((one) => {
+    const options = optionsOf('handlers').map((option) => {
       const keywords = [
-        before === '' && isExported(one.label) ? 'export ' : '',
+        before === '' && isExported(option.label) ? 'export ' : '',
         before.endsWith('function ') ? '' : 'function ',
       ].join('');
-      const body = isExported(one.label)
+      const body = isExported(option.label)
         ? 'return { role, term, votedFor, log, commitIndex };'
         : '';
-      return snippetCompletion(`${keywords}${one.label}${one.detail} {\n\t#{}${body}\n}`, one);
+      return snippetCompletion(`${keywords}${option.label}${option.detail} {\n\t#{}${body}\n}`, option);
     });
     return { from, options };
   };

@@ -27,7 +27,9 @@ export interface EditorHandle {
   readonly goToLine: (line: number) => void;
 }
 
-/** An error or a warning. One without a line is not marked in the editor. */
+/**
+ * An error or a warning about the code. It is marked in the editor only if it has a line number.
+ */
 export interface Remark {
   readonly severity: 'error' | 'warning';
   readonly line: number | undefined;
@@ -54,7 +56,7 @@ const EXTENSIONS = [
   typescriptLanguage,
   THEME,
   INPUT_HANDLERS,
-  // Wrapped, so that no part of somebody else's code is out of sight.
+  // Wrap long lines, so that code from somebody else cannot hide anything beyond the right edge.
   EditorView.lineWrapping,
   keymap.of([
     { key: 'Tab', run: acceptCompletion },
@@ -70,6 +72,7 @@ const translated = new Compartment();
 const lineOf = ({ state: { doc } }: EditorView, line: number) =>
   doc.line(Math.max(1, Math.min(line, doc.lines)));
 
+/** The CodeMirror editor for a protocol's source code. */
 export function Editor({ ref, text, source, remarks, onChange, onRun }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
@@ -80,7 +83,8 @@ export function Editor({ ref, text, source, remarks, onChange, onRun }: Props) {
     return true;
   });
   useEffect(() => {
-    // In a shadow root CodeMirror adopts its style sheet. Elsewhere it adds a <style>, which the content policy blocks.
+    // Mount the editor in a shadow root, where CodeMirror uses an adopted style sheet. Elsewhere it
+    // would add a <style> element, which the Content Security Policy blocks.
     const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: 'open' });
     const created = new EditorView({
       root,
@@ -95,7 +99,8 @@ export function Editor({ ref, text, source, remarks, onChange, onRun }: Props) {
         ),
       ],
     });
-    // The page's shortcuts cannot see into the shadow root, and would take typing for commands.
+    // Stop key events from reaching the page. Its shortcut handler cannot see that the focus is
+    // inside the shadow root, and would treat typing as shortcuts.
     for (const type of ['keydown', 'keyup'])
       created.dom.addEventListener(type, (event) => event.stopPropagation());
     view.current = created;

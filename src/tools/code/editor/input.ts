@@ -1,16 +1,22 @@
 import { Prec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 
-/** How long after Escape a Tab leaves the editor. Any other key ends it sooner. */
+/**
+ * For this long after Escape, Tab moves the focus out of the editor instead of indenting. Pressing
+ * any other key ends this period early.
+ */
 const ESCAPE_MS = 60_000;
 
 export const INPUT_HANDLERS = Prec.highest(
   EditorView.domEventHandlers({
-    // CodeMirror's own way out fails if Escape also closed a completion or a selection.
+    // Let Tab leave the editor after Escape. CodeMirror has this feature too, but skips it if
+    // Escape also closed a completion list or cleared a selection.
     keydown({ key }, view) {
       if (key === 'Escape') view.setTabFocusMode(ESCAPE_MS);
     },
-    // Typing over coloured text makes Chromium copy its colour into an inline style, against the content policy.
+    // Replace a selection ourselves instead of letting the browser do it. When the user types over
+    // coloured text, Chromium copies the colour into an inline style, which violates the Content
+    // Security Policy.
     beforeinput({ inputType, data, cancelable }, view) {
       const { state } = view;
       const { from, to, empty } = state.selection.main;

@@ -5,7 +5,10 @@ import { tags } from '@lezer/highlight';
 const tint = (colour: string, percent: number): string =>
   `color-mix(in srgb, var(${colour}) ${percent}%, transparent)`;
 
-/** Made of the page's tokens, so that it follows the light and dark themes. */
+/**
+ * The editor's colours and fonts. They use the page's CSS variables, so that they follow the light
+ * and dark themes.
+ */
 export const THEME = [
   EditorView.theme({
     '&': { height: '100%' },

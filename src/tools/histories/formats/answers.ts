@@ -1,3 +1,8 @@
+/**
+ * Normalises the values in a history's events, and checks that each completion matches its
+ * invocation.
+ */
+
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import type { Warnings } from './warnings.ts';
@@ -8,7 +13,7 @@ const isRead = (f: unknown): boolean => f === 'r' || f === 'read';
 const isShortRead = (step: unknown): step is readonly unknown[] =>
   Array.isArray(step) && step.length === 2 && isRead(step[0]);
 
-/** Expands Elle's short read `[:r :x]` to `[:r :x nil]`. */
+/** Expands each short read in a transaction, such as Elle's `[:r :x]`, to `[:r :x nil]`. */
 export function withWholeSteps(value: unknown): unknown {
   if (!Array.isArray(value) || !value.some(isShortRead)) return value;
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
@@ -25,6 +30,10 @@ const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>
   'multi-register': ['txn', []],
 };
 
+/**
+ * Returns the event with its abbreviations expanded. A `nil` result becomes the data model's empty
+ * value, and a transaction's short reads get their `nil`.
+ */
 export function spelledOut(model: RecordedModel, event: RecordedEvent): RecordedEvent {
   const { type, f, value } = event;
   const empty = EMPTY[model];

@@ -1,4 +1,7 @@
-/** Reads a bank's balances from a list, as older Jepsen tests and SQL clients record them. */
+/**
+ * Converts a bank's balances from a list to a map by account. Older Jepsen tests and SQL clients
+ * record them as lists.
+ */
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import { isMap } from './models.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
@@ -8,7 +11,10 @@ function entryOf(item: unknown, at: number): readonly unknown[] {
   return isMap(item) ? [item['id'] ?? item['account'], item['balance']] : [at, item];
 }
 
-/** Converts a list of balances, of `[account balance]` or of `{id, balance}` to a map. Leaves anything else alone. */
+/**
+ * Converts a list of balances, of `[account balance]` pairs or of `{id, balance}` objects to a map
+ * from account to balance. Returns any other value unchanged.
+ */
 export function balancesOf(value: unknown): unknown {
   if (!Array.isArray(value)) return value;
   const entries = value.map(entryOf);
@@ -20,6 +26,10 @@ export function balancesOf(value: unknown): unknown {
 
 const isAnswer = ({ type, f }: RecordedEvent): boolean => type === 'ok' && f === 'read';
 
+/**
+ * Returns the events with the balances of each read converted to a map. If balances are listed by
+ * position, it throws for a transfer whose account is outside the list.
+ */
 export function withNamedBalances(
   events: readonly RecordedEvent[],
   lines: readonly number[],
@@ -33,7 +43,7 @@ export function withNamedBalances(
     if (isAnswer(event)) return { ...event, value: balancesOf(value) };
     if (accounts === 0 || type !== 'invoke' || f !== 'transfer' || !isMap(value)) return event;
     const stray = [value['from'], value['to']].find(
-      (one) => !(Number(one) >= 0 && Number(one) < accounts),
+      (account) => !(Number(account) >= 0 && Number(account) < accounts),
     );
     if (stray === undefined) return event;
     throw new RecordError('no-account', lines[at]!, {

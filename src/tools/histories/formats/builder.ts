@@ -1,4 +1,18 @@
-/** Builds a history event by event. A single malformed event makes the whole history invalid. */
+/**
+ * Turns the raw events that a parser finds in a file into a validated history for the checkers.
+ *
+ * A parser calls `add` for each event, and then `build`, which does the following:
+ * - Sorts the events into their recorded order, and pairs each invocation with its completion.
+ * - Infers the data model, unless the file names it.
+ * - Completes an excerpt (a part of a longer history) with the invocations and writes that came
+ *   before it.
+ * - Validates each event against the data model, and infers the initial state.
+ *
+ * A single malformed event makes the whole history invalid. Anything that is ambiguous is recorded
+ * as a warning or as an alternative order, so that a history never passes because of a guess. The
+ * arrays `events`, `lineNumbers` and `origins` are parallel, and must always be extended and
+ * reordered together.
+ */
 import { isTransactional } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../engine/internal.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
@@ -54,24 +68,43 @@ export interface BuiltHistory {
   /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
   readonly compatibleModels: readonly RecordedModel[];
   readonly declaresModel: boolean;
+  /**
+   * The positions of the `fail` events of writes whose error, such as a timeout, means that they
+   * may have taken effect.
+   */
   readonly timeoutIndexes: readonly number[];
   /**
-   * Set for a part of a longer history. `outsideWrites` counts the operations that were added to complete it, and
-   * `hasGap` is set if the file says that lines between its events were left out.
+   * Present if the history is only a part of a longer one. `outsideWrites` is the number of writes
+   * that were added to complete it. `hasGap` is set if the file says that lines between its events
+   * were left out.
    */
   readonly excerpt?: { readonly outsideWrites: number; readonly hasGap?: true };
-  /** Set if the file gives times. */
+  /**
+   * The events' timestamps and the time spans of the faults. Present only if the file has times.
+   */
   readonly timing?: FileTiming;
-  /** Each event's number among the file's client events. Null for one that was added to complete the history. */
+  /**
+   * For each event, its position among the client events in the file. It is null for an event that
+   * was added to complete the history.
+   */
   readonly eventNumbers: readonly (number | null)[];
-  /** Set if the events were taken in the order of this field, which is not that of the lines. */
+  /**
+   * The field by which the events were sorted. Present only if that order differs from the order of
+   * the lines.
+   */
   readonly sortedBy?: RecordedOrder['sortedBy'];
   readonly duplicates?: RecordedOrder['duplicates'];
-  /** Set if the file's times or indexes leave the order in doubt: the other orders that it may mean, as positions. */
+  /**
+   * Present if the file's times or indexes leave the order of events in doubt. `orders` has the
+   * other possible orders, each as a list of event positions.
+   */
   readonly disorder?: {
     readonly orders: readonly (readonly number[])[];
     readonly clients: SeparateClients | undefined;
-    /** Set if nothing says how joined logs interleave: the positions of each one's events. */
+    /**
+     * The event positions of each log, if the file concatenates several logs and does not show how
+     * they interleave.
+     */
     readonly logs?: readonly (readonly number[])[] | undefined;
     readonly warning: RecordWarning;
   };
@@ -83,7 +116,7 @@ interface PendingInvocation {
   readonly line: number;
 }
 
-/** What the file says of an event, besides its operation. */
+/** An event's metadata from the file, such as its index and timestamp. */
 interface EventOrigin {
   readonly number: number;
   readonly index: number | null;
@@ -97,12 +130,18 @@ const NEUTRAL = new Set(['index', 'time', 'node', 'side', 'final?']);
 /** Jepsen event fields that explain a `fail` or `info` completion. */
 const REASONS = new Set(['error', 'exception']);
 
-/** Whether the text must be a whole history, may begin in the middle of one, or is known to be a part. */
+/**
+ * Whether the input must be a complete history (`whole`), may start in the middle of a history
+ * (`either`), or is known to be an excerpt (`part`).
+ */
 type HistoryExtent = 'whole' | 'either' | 'part';
 
 export class HistoryBuilder {
   readonly warnings = new Warnings();
-  /** The events in the file's order. They can be paired only once all are there, and in their true order. */
+  /**
+   * The events in the file's order. Invocations and completions are paired only after all events
+   * have been added and sorted.
+   */
   private readonly fileEvents: FileEvent[] = [];
   private events: RecordedEvent[] = [];
   lineNumbers: number[] = [];
@@ -122,17 +161,23 @@ export class HistoryBuilder {
   private noInvocationError: RecordError | null = null;
   extent: HistoryExtent;
   private readonly processes = new Set<number | string>();
-  /** The positions of the invocations that were added because an excerpt begins after them. */
+  /**
+   * The positions of the invocations that were synthesised because an excerpt contains only their
+   * completions.
+   */
   private readonly earlyInvocations = new Set<number>();
   private nemesisCount = 0;
-  /** The lines, in ascending order, that mark a part of the history as left out. */
+  /**
+   * The numbers of the lines, such as `...`, that mark a part of the history as left out. They are
+   * in ascending order.
+   */
   readonly omissionLines: number[] = [];
 
   constructor(extent: HistoryExtent = 'whole') {
     this.extent = extent;
   }
 
-  /** How many client events were added. */
+  /** The number of client events that have been added. */
   get length(): number {
     return this.clientEventCount;
   }
@@ -150,7 +195,8 @@ export class HistoryBuilder {
 
   private pair({ raw, line, number }: FileEvent): void {
     if (isNemesis(raw)) return this.nemesis.add(raw);
-    // Letters that could not be decoded all look alike, so different values would pass for equal.
+    // Reject text that was not valid UTF-8. All undecodable characters become U+FFFD, so different
+    // values would compare as equal.
     if (JSON.stringify([raw.key, raw.value]).includes('\uFFFD'))
       throw new RecordError('not-utf-8', line);
     const open = this.pendingByProcess.get(raw.process as number | string);
@@ -196,14 +242,20 @@ export class HistoryBuilder {
     });
   }
 
-  /** The completions so far were of operations whose invocations the text leaves out. */
+  /**
+   * Switches to treating the input as an excerpt, in which the completions so far belong to
+   * invocations that were cut off. Throws `error` if the input must be a complete history.
+   */
   private turnIntoExcerpt(error: RecordError): void {
     if (this.extent === 'whole') throw error;
     for (let at = 0; at < this.events.length; at += 2) this.earlyInvocations.add(at);
     this.lateInvokeError = null;
   }
 
-  /** `order` lists the events' present positions in their new order. */
+  /**
+   * Reorders the events and everything that is indexed by their positions. `order` lists the
+   * current positions in the new order.
+   */
   private reorder(order: readonly number[]): void {
     const moved = new Map(order.map((from, to) => [from, to]));
     this.events = order.map((at) => this.events[at]!);
@@ -213,14 +265,20 @@ export class HistoryBuilder {
     this.timeoutIndexes = this.timeoutIndexes.map((at) => moved.get(at)!);
   }
 
-  /** True if the indexes of quoted transactions show that others were left out. */
+  /**
+   * Returns true if the input has only completed transactions, and their indexes are too high for
+   * the number of events, which shows that other transactions were left out.
+   */
   private hasIndexGaps(): boolean {
     const indexes = this.origins.flatMap((origin) => origin?.index ?? []);
     if (!this.lateInvokeError || indexes.length < this.origins.filter(Boolean).length) return false;
     return indexes.some((index) => index > this.events.length + this.nemesisCount);
   }
 
-  /** Puts what happened before an excerpt in front of it. Returns undefined if the history is whole. */
+  /**
+   * If the input is an excerpt, inserts the writes and invocations that must have happened before
+   * it. Returns undefined if the history is complete.
+   */
   private completeExcerpt(startsLate: boolean, model: RecordedModel): BuiltHistory['excerpt'] {
     const hasGaps = this.hasIndexGaps();
     const isPart = this.extent === 'part' || this.earlyInvocations.size > 0;
@@ -244,7 +302,10 @@ export class HistoryBuilder {
     return { outsideWrites: writes.length };
   }
 
-  /** Where the stamps leave the order in doubt, takes the likeliest one and returns the others. */
+  /**
+   * Handles times or indexes that leave the order of events in doubt. Puts the events into the most
+   * likely order, and returns the other possible orders. Returns undefined if there is no doubt.
+   */
   private otherOrders({ hasTies }: RecordedOrder): BuiltHistory['disorder'] {
     if (hasTies && !this.lateInvokeError) {
       const moments = this.origins.map((origin) => origin?.moment ?? null);
@@ -261,7 +322,7 @@ export class HistoryBuilder {
     if (isSlight) return { orders, clients: clients(), warning: notice };
     const [concurrent, strict] = orders;
     const moved = new Map(concurrent.map((from, to) => [from, to]));
-    const others = [[...this.events.keys()], strict].map((one) => one.map((i) => moved.get(i)!));
+    const others = [[...this.events.keys()], strict].map((positions) => positions.map((i) => moved.get(i)!));
     const logs = times().includes(null) ? joinedLogs(this.events, indexes) : undefined;
     this.reorder(concurrent);
     this.warnings.all.push(notice);
@@ -357,7 +418,8 @@ export class HistoryBuilder {
     const isUntimed = this.lateInvokeError !== null;
     if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
-    // Some tools count from 1. Whoever gives the initial state says that the history starts here.
+    // A first index above 1 suggests an excerpt (1 does not, because some tools count from 1). But
+    // if the initial state is given, the history is taken to start here.
     const firstIndex = (order.events[0] && indexOf(order.events[0].raw)) ?? 0;
     const startsLate = firstIndex > 1 && init === undefined;
     let excerpt = this.completeExcerpt(startsLate, model);
@@ -391,10 +453,10 @@ export class HistoryBuilder {
       throw new RecordError('unsuited', line, { f: 'init', expected, found: inputExcerpt(first) });
     }
     const stamps = this.origins.map((origin) => origin?.stamp ?? null);
-    const isFit = (each: RecordedModel): boolean =>
-      !isUnchecked(each) &&
-      (!isUntimed || isTransactional(each)) &&
-      events.every((event) => misfit(each, event) === null);
+    const isFit = (candidate: RecordedModel): boolean =>
+      !isUnchecked(candidate) &&
+      (!isUntimed || isTransactional(candidate)) &&
+      events.every((event) => misfit(candidate, event) === null);
     return {
       history: { id, model, init: first, events, ...(isUntimed && { isUntimed }) },
       initialCandidates: possible,
@@ -409,7 +471,8 @@ export class HistoryBuilder {
       ...(stamps.some((stamp) => stamp && stamp.time !== null) && {
         timing: { stamps, faults: this.nemesis.spans },
       }),
-      // Naming the model confirms what numbered operations mean.
+      // Drop the warning about numbered operations if the model is named, because the model
+      // confirms what the numbers mean.
       warnings: this.warnings.all.filter(({ kind }) => !named || kind !== 'numbered-operations'),
     };
   }

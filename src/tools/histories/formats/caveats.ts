@@ -1,3 +1,8 @@
+/**
+ * Builds the warnings that accompany a history's verdict, and decides which warnings prevent a
+ * pass.
+ */
+
 import { byKey, judgeConvergence } from '../../../engine/internal.ts';
 import type {
   ConvergenceJudgement,
@@ -15,7 +20,10 @@ import { inputExcerpt } from './problem.ts';
 import { warning, Warnings } from './warnings.ts';
 import type { RecordWarning, RecordWarningKind } from './warnings.ts';
 
-/** True if any operation returned a result. Under `cas-strict`, a failed compare-and-set counts as one. */
+/**
+ * Returns true if any operation returned a result. Under `cas-strict`, a failed compare-and-set
+ * also counts as a result.
+ */
 export const hasResults = ({ model, events }: RecordedHistory): boolean =>
   events.some(
     ({ type, f }) => type === 'ok' || (model === 'cas-strict' && type === 'fail' && f === 'cas'),
@@ -25,12 +33,18 @@ const READS: readonly unknown[] = ['read', 'r', 'get', 'dequeue', 'drain'];
 const isRead = ({ f, value }: RecordedEvent): boolean =>
   READS.includes(f) || (isTransaction(value) && value.some(([step]) => READS.includes(step)));
 
-/** A test of these operations is about whether they are kept, which only a read can show. */
+/**
+ * The operations that add to a collection. Only a read can show whether such an addition was lost,
+ * so a history that has them needs a read.
+ */
 const ADDITIONS: readonly unknown[] = ['add', 'append', 'enqueue'];
 const isAddition = ({ f, value }: RecordedEvent): boolean =>
   ADDITIONS.includes(f) || (isTransaction(value) && value.some(([step]) => step === 'append'));
 
-/** Warns if a violation may come from a value that was not accepted as an initial one. */
+/**
+ * If the history has a violation, returns a warning for each value that was rejected as an initial
+ * value, since that rejection may be the cause.
+ */
 export function initialWarnings(
   candidates: readonly InitialCandidates[],
   verdict: Verdict,
@@ -44,7 +58,11 @@ export function initialWarnings(
   return warnings.all;
 }
 
-/** Warns of a write that timed out but is recorded as failed: the one that was read, or else the first. */
+/**
+ * Returns a warning about a write that timed out but is recorded as failed. If the violation is a
+ * read of a failed write, the warning is about that write. Otherwise it is about the first such
+ * write.
+ */
 export function timeoutWarnings(
   timeouts: readonly number[],
   lines: readonly number[] | null,
@@ -57,6 +75,7 @@ export function timeoutWarnings(
   return event === undefined ? [] : [warning('timeout-as-fail', {}, lines?.[event] ?? null)];
 }
 
+/** Returns warnings if the history has too few results or reads for its verdict to mean much. */
 export function answerWarnings(
   history: RecordedHistory,
   judgement: Judgement | ConvergenceJudgement,
@@ -77,7 +96,10 @@ export function answerWarnings(
   return needsRead && !history.events.some(sees) ? [warning('no-reads')] : [];
 }
 
-/** True if an addition to a set was acknowledged, and no read was answered after the first addition began. */
+/**
+ * Returns true if an addition to a set was acknowledged, and no read completed after the first
+ * addition began.
+ */
 function isNeverRead(events: readonly RecordedEvent[]): boolean {
   const firstAddition = events.findIndex(({ f }) => f === 'add');
   return (
@@ -86,7 +108,10 @@ function isNeverRead(events: readonly RecordedEvent[]): boolean {
   );
 }
 
-/** Whether each warning names something that could hide a violation. A history with such a warning never passes. */
+/**
+ * For each kind of warning, whether its cause could hide a violation. A history with such a warning
+ * never passes.
+ */
 const MAY_HIDE_VIOLATION: Readonly<Record<RecordWarningKind, boolean | 'unless-declared'>> = {
   'unread-field': true,
   'unread-value': true,
@@ -104,16 +129,20 @@ const MAY_HIDE_VIOLATION: Readonly<Record<RecordWarningKind, boolean | 'unless-d
   unchecked: true,
   behind: true,
   'not-registers': true,
-  // Such a history is linearizable, unless its answers were misread. A file that names its model is in our own format.
+  // A history without results or reads is trivially linearizable, but it may have been parsed
+  // wrongly. That risk does not exist if the file names its model, because such a file is in this
+  // app's own format.
   'no-answers': 'unless-declared',
   'no-reads': 'unless-declared',
-  // The history is checked in each way that it can be read.
+  // These cannot hide a violation, because the history is checked under every possible
+  // interpretation.
   'unread-status': false,
   'out-of-order': false,
   'tied-times': false,
-  // Without invocations, only a model that ignores real time can pass.
+  // This cannot hide a violation, because without invocations only a model that ignores real time
+  // can pass.
   'no-invocations': false,
-  // These come only with a violation.
+  // These warnings are issued only when a violation has already been found.
   'initial-rejected': false,
   'timeout-as-fail': false,
 };

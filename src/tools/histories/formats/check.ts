@@ -1,3 +1,14 @@
+/**
+ * Checks a parsed history with the engine's checkers, and decides whether their verdict can be
+ * trusted.
+ *
+ * The checker is chosen from the history's data model and the options. Its verdict is then changed
+ * to `unknown` if it depends on a guess about the input: an uncertain order of events, an inferred
+ * initial value, the meaning of `nil`, or a field that was not understood. Where the input has
+ * several possible interpretations, each is checked, and the verdicts must agree. An excerpt of a
+ * longer history can show a violation, but can never pass.
+ */
+
 import {
   firstWhere,
   isTransactional,
@@ -52,12 +63,13 @@ import { unreadFieldOf, warning, withoutIgnored } from './warnings.ts';
 
 export type { JudgedRecord };
 
+/** Checks one history from a file, and returns its verdict with the explanation and warnings. */
 export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): JudgedRecord {
   if (read.kind !== 'history') return judgeAsRead(read, options);
   const record = { ...read, warnings: withoutIgnored(read.warnings, options.ignoredFields) };
   const found = judgeAsRead(record, options);
   if (found.kind !== 'history') return found;
-  const judged = found.judgement.verdict === 'ok' ? withoutExcuses(record, found, options) : found;
+  const judged = found.judgement.verdict === 'ok' ? downgradeDoubtfulPass(record, found, options) : found;
   const violationEvent = record.eventNumbers[judged.judgement.firstBad ?? -1] ?? null;
   return {
     ...judged,
@@ -75,8 +87,11 @@ export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): Judg
   };
 }
 
-/** Turns a pass that rests on something unchecked into an undecided result. */
-function withoutExcuses(
+/**
+ * Changes a pass into an undecided result if the pass depends on a guess, or if a warning could
+ * hide a violation.
+ */
+function downgradeDoubtfulPass(
   record: HistoryRecord,
   passed: JudgedHistory,
   options: RecordOptions,
@@ -103,9 +118,9 @@ function withoutExcuses(
     const history = { ...(literal ?? record.history), init };
     return bareVerdict({ ...record, history, initialCandidates: [] }, options) === 'ok';
   });
-  const isExcused = judged.warnings.some((one) => mayHideViolation(one, record.declaresModel));
+  const isExcused = judged.warnings.some((caveat) => mayHideViolation(caveat, record.declaresModel));
   if (!isGuessed && !isExcused) return passed;
-  const unreadFields = [...new Set(judged.warnings.flatMap((one) => unreadFieldOf(one) ?? []))];
+  const unreadFields = [...new Set(judged.warnings.flatMap((caveat) => unreadFieldOf(caveat) ?? []))];
   return { ...undecided, unknownBecause: isGuessed ? 'initial' : 'caveat', unreadFields };
 }
 
@@ -127,7 +142,8 @@ function judgeAsRead(record: ReadRecord, options: RecordOptions): JudgedRecord {
     : judgeHistory(record, options);
   if (found.kind !== 'history') return found;
   const operations = found.judgement.operations - (record.excerpt?.outsideWrites ?? 0);
-  // That a weaker model holds in a part says nothing of the whole.
+  // Mark an excerpt's isolation result as unproven. A weaker model that holds in the excerpt may
+  // not hold in the whole history.
   const isolation =
     record.excerpt && found.isolation
       ? { ...found.isolation, isUnproven: true as const }
@@ -167,7 +183,10 @@ function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord 
   return Object.keys(counts).length > 0 ? { ...judged, counts } : judged;
 }
 
-/** A key whose writes an excerpt lacks must not hide a violation on another key. */
+/**
+ * Checks an excerpt again with only the keys whose writes it contains, and returns the result if it
+ * is a violation. This way, a key with missing writes cannot hide a violation on another key.
+ */
 function violationOnShownKey(
   record: HistoryRecord,
   { judgement: { verdict, operations } }: JudgedHistory,
@@ -185,7 +204,10 @@ function violationOnShownKey(
 const bareVerdict = (record: ReadRecord, options: RecordOptions) =>
   recordVerdict(judgeAsRead(record, { ...options, explained: false }));
 
-/** The reason, if there is one, why a verdict says more about how the file was read than about the system. */
+/**
+ * Returns the reason why a verdict may reflect how the file was interpreted instead of how the
+ * system behaved, or null if the verdict can be trusted.
+ */
 function doubtAbout(
   record: HistoryRecord,
   { judgement: { verdict } }: JudgedHistory,
@@ -193,7 +215,8 @@ function doubtAbout(
 ) {
   if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
   const { model, events, isUntimed } = record.history;
-  // A part of a history can show a violation, but never that there is none.
+  // An excerpt can prove a violation, but never that there is none, so any other verdict on an
+  // excerpt is in doubt.
   const isShown =
     verdict === 'violated' && (isTransactional(model) || showsEveryWrite(model, events));
   if (record.excerpt && (!isShown || record.excerpt.hasGap)) return 'excerpt';
@@ -232,7 +255,8 @@ function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedReco
   const lacksTimes = history.isUntimed && options.requestedModels?.some(needsRealTime);
   const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
   const proof = verdict === 'violated' ? explanationOf(history, judgement, options) : null;
-  // A counter's total does not show which additions it contains.
+  // Do not look for a failed write in a counter's explanation, because a total does not show which
+  // additions it includes.
   const explanation =
     proof && !model.endsWith('counter')
       ? withFailedWrite(proof, operationsOf(history.events), init)
@@ -272,8 +296,8 @@ function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedReco
 }
 
 /**
- * Builds the result for a history that is not checked for linearizability, such as one of CRDTs or payments. The
- * verdict is `unknown`, since nothing was tested.
+ * Builds the result for a history that is not checked for linearizability, such as a history of
+ * CRDTs or payments. The verdict is `unknown`, since nothing was tested.
  */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;

@@ -1,6 +1,9 @@
 /**
- * Parses EDN histories: a sequence of Jepsen maps `{:type :invoke, :f :read, ...}`, rows `[0 :invoke :read nil]`,
- * or one list of events per history. A preceding comment may carry metadata, as in our exports: `;; {:id "...",
+ * Parses histories in EDN, Jepsen's format. An event is a map such as `{:type :invoke, :f :read,
+ * ...}`, or a row such as `[0 :invoke :read nil]`. A file holds either a bare sequence of events,
+ * which is one history, or a list of events for each history.
+ *
+ * A comment before a history may carry its metadata, as in this app's exports: `;; {:id "...",
  * :model :update-register, :init 0, :events 9}`.
  */
 import { HistoryBuilder } from './builder.ts';
@@ -107,7 +110,7 @@ export class EdnHistories implements HistoryParser {
     const header = comments.map(headerOf);
     this.current = {
       builder: new HistoryBuilder(
-        openingBracket === null && header.every((one) => !one.id) ? 'either' : 'whole',
+        openingBracket === null && header.every((fields) => !fields.id) ? 'either' : 'whole',
       ),
       line: this.text.lineNumber,
       openingBracket,
@@ -121,8 +124,9 @@ export class EdnHistories implements HistoryParser {
   }
 
   /**
-   * Reads the comments that precede `line`. One may mark omitted lines. One may be the header of a file's only history,
-   * since its lines may have been sorted or reversed.
+   * Processes the comments before `line`. A comment may mark omitted lines. It may also be the
+   * metadata header of a file's only history, which can appear anywhere if the file's lines were
+   * sorted or reversed.
    */
   private readComments(current: OpenHistory, line: number): void {
     if (this.text.comments.length === 0) return;
@@ -185,6 +189,7 @@ function headerOf(comment: string): HistoryHeader {
   }
 }
 
+/** Converts a parsed EDN map or row to a raw event. Throws if the value is not an event. */
 export function rawEvent(event: Edn, line: number): RawEvent {
   if (typeof event !== 'object' || event === null || event instanceof BareWord) {
     throw new RecordError('not-an-event', line, { text: inputExcerpt(ednKeyName(event)) });

@@ -1,11 +1,17 @@
 /**
- * A strict streaming parser for EDN (github.com/edn-format/edn), the format of Jepsen and Knossos. Existing
- * libraries report no positions and accept `[1 2)` or truncated input.
+ * A strict streaming parser for EDN (github.com/edn-format/edn), the format of Jepsen and Knossos.
+ * Existing libraries report no positions, and accept `[1 2)` or truncated input.
  *
- * Output is JSON-like: keywords, characters and map keys become strings, lists and sets become arrays, and tags
- * are dropped. Symbols become `BareWord`. A set's elements are sorted, so that equal sets give equal arrays. The
- * exact form of a value has a string, a character and a floating-point number as a text in EDN's notation, and marks
- * each set.
+ * The output is JSON-like: keywords, characters and map keys become strings, lists and sets become
+ * arrays, and tags are dropped. Symbols become `BareWord`. A set's elements are sorted, so that
+ * equal sets give equal arrays.
+ *
+ * That output loses some differences, such as that between `:a` and `"a"`. So the parser can also
+ * produce a value's "exact form", in which strings, characters and floating-point numbers keep
+ * their EDN notation, and sets are marked as sets.
+ *
+ * The input arrives in chunks. If a chunk ends inside a value, the parser rewinds to the start of
+ * that value, and parses it again once more text has arrived.
  */
 import { SET, characterText, exactText } from './exact-form.ts';
 import { RECORD_LIMITS } from './limits.ts';
@@ -71,7 +77,10 @@ export class EdnText {
    * work.
    */
   private retryAtLength = 0;
-  /** The items of all open lists, up to `itemCount`. One buffer saves growing an array for each of a million lists. */
+  /**
+   * A stack of the items of all open lists, valid up to `itemCount`. Sharing one buffer avoids
+   * growing a new array for each list, of which there can be a million.
+   */
   private readonly items: Edn[] = [];
   private itemCount = 0;
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
@@ -86,7 +95,8 @@ export class EdnText {
 
   push(text: string): void {
     this.lineAt(this.offset);
-    // Unlike `+`, this makes a flat string, whose characters are faster to read.
+    // Use `join` instead of `+`. It creates a flat string instead of a rope, and a flat string is
+    // faster to index.
     this.text = [this.text.slice(this.offset), text].join('');
     this.linesCountedTo = 0;
     this.offset = 0;
@@ -248,12 +258,13 @@ export class EdnText {
   }
 
   /**
-   * Fast path for a run of plain integers, which are most of a history of lists. Stops before any other token, one of
-   * over 15 digits, or one that may continue in the next chunk of input.
+   * Parses consecutive plain integers. This is a fast path, because they make up most of a history
+   * of lists. It stops before any other token, before an integer of over 15 digits, and before an
+   * integer that may continue in the next chunk of input.
    */
   private readIntegers(): void {
     const { text, items } = this;
-    // Reading beyond the end would make V8 give up its fast `charCodeAt`.
+    // Never index past the end of the text, because V8 would then deoptimise `charCodeAt`.
     const end = text.length;
     let from = this.offset;
     let value = 0;
@@ -305,7 +316,8 @@ export class EdnText {
         throw new RecordError('odd-map', this.lineAt(this.offset), { field: inputExcerpt(name) });
       }
       const value = this.readValue(depth + 1);
-      // An assignment to this name would set the prototype.
+      // Define `__proto__` through an object literal, because assigning to it would set the
+      // prototype.
       if (name === '__proto__') fields = { ...fields, [name]: value };
       else fields[name] = value;
     }
@@ -420,14 +432,21 @@ export function ednValue(text: string, line: number): { value: Edn; rest: string
 const HAS_FLOAT = /\d[.eEM]/;
 const HAS_EXACT_FORM = /["\\]|#\{|\d[.eEM]/;
 
-/** Reads the values of one history's operations again, in exact form. */
+/**
+ * Parses the values of one history's operations a second time, in exact form (see the top of this
+ * file).
+ */
 export class ExactForms {
   private isSet = false;
 
-  /** `source` must be known to parse, and to hold `value`. Undefined if its exact form is no different, or is not needed. */
+  /**
+   * Returns the exact form of the event in `source`, or undefined if it is not needed or would be
+   * no different. `source` must be valid EDN, and `value` must be that event's value.
+   */
   of(f: unknown, value: unknown, source: string): Edn | undefined {
     this.isSet ||= f === 'add' || f === 'broadcast';
-    // A set's reads are most of its history, and only their elements are compared.
+    // For a set's read, look at the elements instead of the whole value. Only the elements are
+    // compared, and these reads are most of the history, so this avoids parsing them twice.
     const parts: readonly unknown[] =
       this.isSet && f === 'read' && Array.isArray(value) ? value : [value];
     const areNumbers = parts.every((part) => typeof part === 'number');

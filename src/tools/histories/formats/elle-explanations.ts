@@ -1,4 +1,7 @@
-/** Reads the transactions that Elle quotes for an anomaly, `Let: T1 = {...} T2 = {...}`, and ignores its prose. */
+/**
+ * Parses an anomaly report from Elle, Jepsen's transaction checker. It reads the quoted
+ * transactions, `Let: T1 = {...} T2 = {...}`, and ignores the prose around them.
+ */
 import { HistoryBuilder } from './builder.ts';
 import { ednValue } from './edn.ts';
 import { rawEvent } from './edn-histories.ts';
@@ -12,11 +15,15 @@ export const QUOTED_TRANSACTION = /(?<![\w"])(T\d{1,6})\s{0,9}=\s{0,9}(?=(?:#[\w
 interface Quoted {
   readonly name: string;
   readonly line: number;
-  /** From its map up to the next transaction. */
+  /** The text from the start of the transaction's map to the next transaction. */
   readonly text: string;
 }
 
-/** Each anomaly numbers its transactions anew, and is a history of its own: two may come from different runs. */
+/**
+ * Groups the quoted transactions by anomaly. Each anomaly restarts the numbering, so a repeated
+ * name starts a new group. Each group is a separate history, because two anomalies may come from
+ * different test runs.
+ */
 function anomaliesIn(text: string): Quoted[][] {
   const matches = [...text.matchAll(QUOTED_TRANSACTION)];
   const anomalies: Quoted[][] = [];
@@ -40,7 +47,8 @@ function recordOf(anomaly: readonly Quoted[], options: ReadOptions): ReadRecord 
   const builder = new HistoryBuilder('part');
   try {
     const events = anomaly.map(({ text, line }) => rawEvent(ednValue(text, line).value, line));
-    // Elle lists a cycle's order. Without indexes, nothing says in which order a process ran its transactions.
+    // Elle lists transactions in the order of the cycle, not of time. Without indexes, the order
+    // within a process is unknown, so each transaction gets its own process.
     const isOrdered = events.every(({ otherFields }) => typeof otherFields?.['index'] === 'number');
     for (const [at, { name, line }] of anomaly.entries()) {
       const event = events[at]!;

@@ -1,21 +1,35 @@
-/** Finds the orders that a file may mean, where its times or indexes give no single one, or contradict each other. */
+/**
+ * Finds the possible orders of a history's events when the file's times or indexes have ties, or
+ * contradict the order of the lines or each other. The caller checks every possible order, and
+ * trusts a verdict only if they agree.
+ *
+ * A "stamp" here is an event's time or index. Every order that this module returns keeps each
+ * client's own events in their order in the file.
+ */
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import { backwardSteps } from './recorded-order.ts';
 
 type Stamps = readonly (number | null)[];
 type Process = RecordedEvent['process'];
 
+/** A conflict between the order of a file's lines and its events' times or indexes. */
 export interface Disorder {
   readonly field: 'time' | 'index';
-  /** The first event whose stamp is earlier than that of an event before it. */
+  /** The position of the first event whose stamp is lower than that of an earlier event. */
   readonly at: number;
   /** True if no time is out of place by more than a thousandth of the history's length. */
   readonly isSlight: boolean;
-  /** The events' positions by their stamps. The two differ where stamps are equal: calls first, or returns first. */
+  /**
+   * The events' positions, sorted by stamp in two ways. Among equal stamps, `concurrent` puts
+   * invocations first, and `strict` puts completions first.
+   */
   readonly orders: readonly [concurrent: readonly number[], strict: readonly number[]];
 }
 
-/** Each process keeps its own order. So an event without a stamp, or with too early a one, follows its predecessor. */
+/**
+ * Returns the events' positions sorted by stamp, while keeping the order within each process. An
+ * event whose stamp is missing or too low is placed directly after its process's previous event.
+ */
 function sorted(events: readonly RecordedEvent[], stamps: Stamps, areCallsFirst: boolean) {
   type Key = readonly [stamp: number, rank: number];
   const compare = (a: Key, b: Key): number => (a[0] === b[0] ? a[1] - b[1] : a[0] - b[0]);
@@ -30,20 +44,25 @@ function sorted(events: readonly RecordedEvent[], stamps: Stamps, areCallsFirst:
   return [...events.keys()].sort((a, b) => compare(keys[a]!, keys[b]!));
 }
 
+/**
+ * Returns both orders of the events by their stamps: with invocations first among ties, and with
+ * completions first.
+ */
 export const ordersBy = (events: readonly RecordedEvent[], stamps: Stamps): Disorder['orders'] => [
   sorted(events, stamps, true),
   sorted(events, stamps, false),
 ];
 
 export interface SeparateClients {
-  /** Who made each event. */
+  /** The client of each event. */
   readonly processes: readonly Process[];
   readonly orders: readonly (readonly number[])[];
 }
 
 /**
- * Logs that were joined may each number their processes from 0. So a process that calls earlier than it last called is
- * taken for another client. Undefined if none does.
+ * Splits a process number into several clients wherever an invocation's time is earlier than that
+ * process's previous invocation. This happens when concatenated logs each number their processes
+ * from 0. Returns undefined if no process needs splitting.
  */
 export function separateClients(
   events: readonly RecordedEvent[],
@@ -67,7 +86,11 @@ export function separateClients(
   };
 }
 
-/** Null if the stamps agree with the lines, or only jitter as Jepsen's times do around its indexes. */
+/**
+ * Returns the conflict between the order of the lines and the events' times or indexes. Returns
+ * null if there is none, or if the indexes are in order and the times only jitter slightly, as
+ * Jepsen's do.
+ */
 export function disorderOf(
   events: readonly RecordedEvent[],
   times: Stamps,
@@ -78,19 +101,24 @@ export function disorderOf(
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
   if (byTime) return { field: 'time', ...byTime, orders: ordersBy(events, times) };
-  // Indexes that start again for each client say nothing against times that are in order.
+  // Ignore backward indexes if the events have times, which are in order here, and the indexes
+  // repeat. Such indexes just restart for each client.
   const given = indexes.filter((index) => index !== null);
   const isTimed = times.some((time) => time !== null);
   if (!byIndex || (isTimed && new Set(given).size < given.length)) return null;
   return { field: 'index', at: byIndex.at, isSlight: false, orders: ordersBy(events, indexes) };
 }
 
-/** Each log costs a further check. */
-const MOST_LOGS = 8;
+/**
+ * The maximum number of concatenated logs that are checked separately. Each log needs a full check.
+ */
+const MAX_LOGS = 8;
 
 /**
- * The positions of the events of the longest logs, where a log ends when the index falls. Undefined unless the indexes
- * fail to say how the logs interleave, because two processes share one, or a process's own fall.
+ * Splits the events into concatenated logs, starting a new log wherever the index decreases, and
+ * returns the event positions of the longest logs. Returns undefined if the indexes do determine
+ * how the logs interleave. They do not if two processes share an index, or if a process's own
+ * indexes decrease.
  */
 export function joinedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
   const logs: number[][] = [];
@@ -110,12 +138,13 @@ export function joinedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
     previous = index;
   }
   if (!isInDoubt || logs.length < 2) return undefined;
-  return logs.sort((a, b) => b.length - a.length).slice(0, MOST_LOGS);
+  return logs.sort((a, b) => b.length - a.length).slice(0, MAX_LOGS);
 }
 
 /**
- * One log's operations in their order. Every other operation may take effect at any time, or never, so a violation in
- * this history is one however the logs interleave.
+ * Returns a history with one log's operations in their order, and all other operations as pending.
+ * A pending operation may take effect at any time or never, so a violation in this history is real
+ * however the logs interleave.
  */
 export function withOthersPending(
   events: readonly RecordedEvent[],

@@ -1,13 +1,19 @@
-/** The exact form of an EDN value, which keeps what JSON would lose. `EdnText` reads it. */
+/**
+ * Helpers for the "exact form" of an EDN value, which keeps the differences that JSON would lose,
+ * such as that between `:a` and `"a"`. `EdnText` produces this form.
+ */
 
-/** The key of a set's elements in exact form. No keyword or string gives this name. */
+/**
+ * The property that holds a set's elements in exact form. No EDN keyword or string can produce this
+ * name.
+ */
 export const SET = '#{';
 
-/** The elements of a set in exact form. Undefined for any other value. */
+/** Returns the elements of a set in exact form, or undefined if the value is not a set. */
 export const exactElements = (form: unknown): readonly unknown[] | undefined =>
   (form as Readonly<Record<string, readonly unknown[]>> | null)?.[SET];
 
-/** Writes a value in exact form as EDN. Equal values give the same text. */
+/** Formats a value in exact form as EDN. Equal values give the same text. */
 export function exactText(form: unknown): string {
   if (typeof form === 'string') return /^(?:["\\[{(]|#\{|[+-]?\d)/.test(form) ? form : `:${form}`;
   if (typeof form !== 'object' || form === null)

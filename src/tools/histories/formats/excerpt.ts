@@ -1,12 +1,21 @@
-/** Completes a part of a history with the weakest assumptions about the rest, so that a violation in it is real. */
+/**
+ * Supports checking an excerpt, which is a part of a longer history.
+ *
+ * An excerpt may complete operations that were invoked before it, and may read values that were
+ * written outside it. This module fills those gaps with the weakest possible assumptions, so that
+ * any violation that a checker then finds is also a violation of the whole history.
+ */
 import { byKey } from '../../../engine/internal.ts';
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import { withWholeSteps } from './answers.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 
 /**
- * An unanswered transaction for each value that is read but not written here, with the position of its reader. If the
- * history only `startsLate`, a key that is read empty is seen from its beginning, and gets none.
+ * Returns a synthetic write transaction, with an unknown outcome, for each value that the excerpt
+ * reads but never writes. Each comes with the position of the event that read the value.
+ *
+ * `startsLate` means that a high first index is the only evidence of an excerpt. In that case, a
+ * key that is read as empty has its whole history here, and gets no synthetic writes.
  */
 export function outsideWritesOf(events: readonly RecordedEvent[], startsLate: boolean) {
   const stepsOf = ({ value }: RecordedEvent) => {
@@ -29,11 +38,11 @@ export function outsideWritesOf(events: readonly RecordedEvent[], startsLate: bo
   const writes: { readonly event: RecordedEvent; readonly reader: number }[] = [];
   for (const [reader, event] of events.entries()) {
     for (const [, key, seen] of readsOf(event))
-      for (const one of [seen ?? []].flat()) {
-        const name = JSON.stringify([key, one]);
+      for (const element of [seen ?? []].flat()) {
+        const name = JSON.stringify([key, element]);
         if (known.has(name) || wholeKeys.has(key)) continue;
         known.add(name);
-        const value = [[Array.isArray(seen) ? 'append' : 'w', key, one]];
+        const value = [[Array.isArray(seen) ? 'append' : 'w', key, element]];
         const process = `outside-${writes.length + 1}`;
         writes.push({ event: { ...event, process, type: 'info', value }, reader });
       }
@@ -42,8 +51,9 @@ export function outsideWritesOf(events: readonly RecordedEvent[], startsLate: bo
 }
 
 /**
- * Reorders `positions` so that each `added` invocation, which stands just before its completion, comes as early as it
- * can: at the start, or after its process's previous completion.
+ * Reorders `positions` so that each synthetic invocation in `added` comes as early as possible: at
+ * the start, or right after its process's previous completion. In the input, each such invocation
+ * is directly before its completion.
  */
 export function withEarliestInvocations(
   events: readonly RecordedEvent[],
@@ -63,8 +73,9 @@ export function withEarliestInvocations(
 const REGISTERS = ['register', 'cas-register', 'cas-jepsen', 'cas-strict'];
 
 /**
- * True if an excerpt of registers shows where each value that it reads comes from: it writes the value, or it is the
- * one value with which the key may have begun. Other objects carry state that an excerpt does not show.
+ * Returns true if an excerpt of registers accounts for every value that it reads: either the
+ * excerpt writes the value, or the value is the key's only unwritten value, and so can be its
+ * initial value. Returns false for other data models, whose state an excerpt does not reveal.
  */
 export function showsEveryWrite(model: string, events: readonly RecordedEvent[]): boolean {
   const nameOf = ({ key }: RecordedEvent, value: unknown): string => JSON.stringify([key, value]);
@@ -76,17 +87,20 @@ export function showsEveryWrite(model: string, events: readonly RecordedEvent[])
     ),
   );
   const firstByKey = new Map<string | null, string>();
-  const isExplained = (one: RecordedEvent): boolean => {
-    if (one.type !== 'ok' || one.f === 'write') return true;
-    const name = nameOf(one, one.f === 'cas' ? [one.value].flat()[0] : one.value);
+  const isExplained = (event: RecordedEvent): boolean => {
+    if (event.type !== 'ok' || event.f === 'write') return true;
+    const name = nameOf(event, event.f === 'cas' ? [event.value].flat()[0] : event.value);
     if (written.has(name)) return true;
-    if (!firstByKey.has(one.key)) firstByKey.set(one.key, name);
-    return firstByKey.get(one.key) === name;
+    if (!firstByKey.has(event.key)) firstByKey.set(event.key, name);
+    return firstByKey.get(event.key) === name;
   };
   return REGISTERS.includes(model) && events.every(isExplained);
 }
 
-/** Registers are independent, so those that show every write can be judged alone. The others' operations become failures. */
+/**
+ * Keeps only the keys whose read values the excerpt accounts for, by turning all operations on
+ * other keys into failures. Registers are independent, so the remaining keys can be checked alone.
+ */
 export function withShownKeysOnly(
   model: string,
   events: readonly RecordedEvent[],
@@ -102,12 +116,16 @@ export function withShownKeysOnly(
 const isEmpty = (value: unknown): boolean =>
   value === null || value === '' || (Array.isArray(value) && value.length === 0);
 
-/** True if one key's answers show values that none of its events writes. A register may have begun with one. */
+/**
+ * Returns true if the reads of one key return values that none of its events writes. A register may
+ * have one such value, because that can be its initial value.
+ */
 function hasUnwritten(model: string, events: readonly RecordedEvent[]): boolean {
   const answers = events.filter(
     ({ type, f }) => type === 'ok' && /^(?:read|get|dequeue|drain)$/.test(f),
   );
-  // A key that is read empty is seen from its beginning.
+  // If the key was read as empty, the history covers it from the beginning, so no earlier write is
+  // missing.
   if (answers.some(({ value }) => isEmpty(value))) return false;
   if (REGISTERS.includes(model)) return !showsEveryWrite(model, events);
   const written = events.flatMap(({ type, value }) =>
@@ -115,23 +133,24 @@ function hasUnwritten(model: string, events: readonly RecordedEvent[]): boolean 
   );
   const seen = answers.flatMap(({ value }) => value);
   if (model.endsWith('counter')) {
-    const most = written.reduce((sum: number, one) => sum + Math.max(0, Number(one)), 0);
+    const most = written.reduce((sum: number, amount) => sum + Math.max(0, Number(amount)), 0);
     return seen.some((value) => Number(value) > most);
   }
   if (model === 'kv-append')
     return seen.some(
       (value) =>
         !written.some(
-          (one) => typeof one === 'string' && one !== '' && String(value).startsWith(one),
+          (part) => typeof part === 'string' && part !== '' && String(value).startsWith(part),
         ),
     );
-  const names = new Set(written.map((one) => JSON.stringify(one)));
+  const names = new Set(written.map((value) => JSON.stringify(value)));
   return /set|queue/.test(model) && seen.some((value) => !names.has(JSON.stringify(value)));
 }
 
 /**
- * True if a history whose first event is not the test's first shows state that only earlier events explain. A late
- * start alone says nothing: Jepsen's history of one key has it too, and is whole.
+ * Returns true if the history reads values that only events before its start can explain. This
+ * decides whether a history with a high first index is an excerpt. The index alone is not enough,
+ * because Jepsen's complete history of a single key also starts at a high index.
  */
 export const showsEarlierWrites = (model: string, events: readonly RecordedEvent[]): boolean =>
   [...byKey(events).values()].some((own) => hasUnwritten(model, own));

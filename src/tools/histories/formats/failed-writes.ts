@@ -1,4 +1,7 @@
-/** Traces a value that nothing explains to a write that is recorded as failed. */
+/**
+ * Improves the explanation of a violation when an operation read an unexplained value, by tracing
+ * that value to a write that is recorded as failed.
+ */
 import { firstUnder } from '../../../engine/internal.ts';
 import type { RecordedOperation } from '../../../engine/internal.ts';
 import { operationDescriber } from '../../../formats/history/explain.ts';
@@ -8,7 +11,7 @@ import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** The [key, value] of each of a transaction's reads (`r`) or writes (`w`). */
+/** Returns the [key, value] pairs of a transaction's reads (`r`) or writes (`w`). */
 const stepsOf = (value: unknown, kind: 'r' | 'w'): readonly unknown[] =>
   (isTransaction(value) ? value : []).flatMap(([f, ...rest]) =>
     String(f).startsWith(kind) ? [rest] : [],
@@ -40,7 +43,10 @@ const UNEXPLAINED: readonly Explanation['flaw'][] = [
   'unproven',
 ];
 
-/** Returns `explanation`, or a better one if its blamed operation saw a value that only a failed write had. */
+/**
+ * If the offending operation read a value that only a failed write tried to store, returns an
+ * explanation that names that write. Otherwise returns `explanation` unchanged.
+ */
 export function withFailedWrite(
   explanation: Explanation,
   operations: readonly RecordedOperation[],
@@ -64,16 +70,17 @@ export function withFailedWrite(
       ...begun.filter(({ type }) => type !== 'fail').flatMap(valuesWritten),
     ].map((value) => JSON.stringify(value)),
   );
-  // A text may contain a failed write's value by chance, as a part of what it could rightly hold.
+  // Do not blame a failed write for a value that the read could validly have returned. A valid
+  // string may contain the failed write's value by chance.
   const isRight = (value: unknown): boolean =>
     explained.has(JSON.stringify(value)) ||
     (reader.f === 'txn' &&
       isSame(firstUnder(init, String(itemsOf(value)[0])), itemsOf(value)[1])) ||
     explanation.validResults.some((returnedValue) => hasSeen({ ...reader, returnedValue }, value));
   const failed = begun.findLast(
-    (one) =>
-      one.type === 'fail' &&
-      valuesWritten(one).some((value) => hasSeen(reader, value) && !isRight(value)),
+    (operation) =>
+      operation.type === 'fail' &&
+      valuesWritten(operation).some((value) => hasSeen(reader, value) && !isRight(value)),
   );
   if (!failed) return explanation;
   const pair = [reader, operationDescriber(operations)(failed.index)];

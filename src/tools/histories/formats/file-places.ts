@@ -1,4 +1,7 @@
-/** Says where a proof's operations stand in the file. The checker may have seen events in another order, or more of them. */
+/**
+ * Adds to each operation in an explanation its event numbers and times in the file. The checker's
+ * own positions can differ from these, because events may have been reordered or added.
+ */
 import type { BuiltHistory } from './builder.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
 

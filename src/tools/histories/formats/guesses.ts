@@ -1,21 +1,29 @@
-/** Finds the guesses about a file that are too doubtful to base a verdict on. */
+/**
+ * Detects when a verdict would depend on a doubtful guess about the file: its initial state, or the
+ * meaning of its operations.
+ */
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import type { BuiltHistory } from './builder.ts';
 import { isMap } from './models.ts';
 
-/** A test commonly starts every key with one of these values. They are written as JSON. */
+/** The values, as JSON, with which tests commonly initialise every key. */
 const USUAL_STARTS: ReadonlySet<string> = new Set(['null', '0', '""', '[]', '{}']);
 
-/** True if the first answered read of a bank ends before any transfer begins, and so shows the initial balances. */
+/**
+ * Returns true if a bank's first successful read ends before any transfer begins, and so shows the
+ * initial balances.
+ */
 function readsBeforeTransfers(events: readonly RecordedEvent[]): boolean {
   const first = events.find(({ type, f }) => f === 'transfer' || type === 'ok');
   return first?.f !== 'transfer';
 }
 
 /**
- * True if a pass from the inferred initial state `init` rests on a guess. A state that was chosen to fit the answers
- * explains any first read, including a corrupt one. So the history must also hold when all keys start as nil, or all
- * start with the same 0 or empty value. `holdsFrom` checks the history from such a state.
+ * Returns true if the history passes only because its initial state `init` was guessed.
+ *
+ * An initial state that was chosen to fit the reads explains any first read, even a corrupt one. So
+ * a pass counts only if the history also holds when all keys start as nil, or all start with the
+ * same 0 or empty value. `holdsFrom` checks the history from a given initial state.
  */
 export function needsGuessedStart(
   { history: { model, events }, initialCandidates }: BuiltHistory,
@@ -23,14 +31,16 @@ export function needsGuessedStart(
   holdsFrom: (start: unknown) => boolean,
 ): boolean {
   if (initialCandidates.length === 0) return false;
-  // Balances that could not be inferred at all have a warning of their own.
+  // If the balances could not be inferred at all (`init` is null), a separate warning already
+  // covers that.
   if (model === 'bank') return init !== null && !readsBeforeTransfers(events);
   const isKeyed = initialCandidates.some(({ key }) => key !== null);
   const isTable = isKeyed || model === 'multi-register';
   const values = isTable && isMap(init) ? Object.values(init) : [init];
   const guessed = new Set(values.map((value) => JSON.stringify(value)));
   const usual = [...guessed].filter((value) => USUAL_STARTS.has(value));
-  // A table of several registers omits the keys that start as nil, so its values need not be shared by all.
+  // The initial state of a `multi-register` omits the keys that start as nil. So even if it has
+  // only one value, not all keys need share that value.
   const isShared = guessed.size === 1 && usual.length === 1 && model !== 'multi-register';
   if (guessed.size === 0 || isShared) return false;
   const startWith = (value: unknown): unknown =>
@@ -40,9 +50,13 @@ export function needsGuessedStart(
   );
 }
 
-/** True if operations were identified by number, yet have fields that the assumed operations lack. */
+/**
+ * Returns true if the file identifies operations by number, and they have fields that the assumed
+ * operations lack. The numbers then probably mean something else.
+ */
 export const hasGuessedOperations = ({ compatibleModels, warnings }: BuiltHistory): boolean =>
-  // Naming the model leaves `compatibleModels` empty, and confirms the guess.
+  // `compatibleModels` is empty if the user named the model, which confirms the meaning of the
+  // numbers.
   compatibleModels.length > 0 &&
   warnings.some(({ kind }) => kind === 'numbered-operations') &&
   warnings.some(

@@ -1,4 +1,6 @@
-/** Jepsen's independent keys: a history whose every value is a [key, value] pair. */
+/**
+ * Supports Jepsen's "independent keys" tests, in which every event's value is a [key, value] pair.
+ */
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 
@@ -11,7 +13,9 @@ function keyedValue({ f, value }: RecordedEvent): readonly [unknown, unknown] | 
 }
 
 /**
- * Needs at least one unambiguous invocation: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r 1 nil]]]`.
+ * Returns true if the history uses independent keys. Every invocation must have a [key, value]
+ * pair, and at least one must be unambiguous: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r
+ * 1 nil]]]`.
  */
 export function isIndependent(events: readonly RecordedEvent[]): boolean {
   let isShown = false;
@@ -25,6 +29,10 @@ export function isIndependent(events: readonly RecordedEvent[]): boolean {
   return isShown;
 }
 
+/**
+ * Splits each event's [key, value] pair into its `key` and `value` fields. Throws if an invocation
+ * has no such pair.
+ */
 export function withSplitKeys(
   events: readonly RecordedEvent[],
   lines: readonly number[],

@@ -1,8 +1,18 @@
+/**
+ * Infers the initial state of a history whose file does not give one.
+ *
+ * Most data models start empty. For a register, the candidates are nil and the values that were
+ * read before any write completed. A value is rejected if there is evidence of a bug behind it,
+ * because treating it as the initial value would hide that bug: if it seems to have leaked from
+ * another key, or if only failed writes tried to store it. A bank's balances are found by undoing
+ * the transfers before its first read.
+ */
+
 import { byKey, operationsOf } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
 
 /** Maximum number of candidate initial values to check per key. */
-const POSSIBLE = 8;
+const MAX_CANDIDATES = 8;
 
 export interface InitialCandidates {
   /** The key that these candidate initial values are for; null means the whole history. */
@@ -12,7 +22,10 @@ export interface InitialCandidates {
   readonly rejectedValues?: readonly RejectedInitialValue[];
 }
 
-/** A value that was read from a key before anyone wrote it there, and that is not taken for the key's initial value. */
+/**
+ * A value that was read from a key before it was written there, but that is not accepted as the
+ * key's initial value.
+ */
 interface RejectedInitialValue {
   readonly key: string | null;
   readonly value: unknown;
@@ -30,7 +43,7 @@ export function initialCandidates(
 ): readonly InitialCandidates[] {
   if (model === 'multi-register') return [firstTable(events)];
   if (model === 'bank') return [{ key: null, values: firstBalances(events) }];
-  if (!OWN.has(model)) return [{ key: null, values: [EMPTY_STATE[model] ?? null] }];
+  if (!REGISTER_MODELS.has(model)) return [{ key: null, values: [EMPTY_STATE[model] ?? null] }];
   if (events.length === 0) return [{ key: null, values: [null] }];
   const origins = new ValueOrigins();
   for (const event of events) {
@@ -58,13 +71,13 @@ export function initialCandidates(
     const isGiven = (value: unknown): number => Number(origins.wasWritten(key, value));
     return {
       key,
-      values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, POSSIBLE),
+      values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, MAX_CANDIDATES),
       rejectedValues: candidates.flatMap((value) => origins.rejected(key, value)),
     };
   });
 }
 
-/** The initial state that consists of the likeliest candidates. */
+/** Returns the initial state in which each key has its most likely candidate. */
 export function likeliestOf(candidates: readonly InitialCandidates[]): unknown {
   const [only] = candidates;
   if (candidates.length === 1 && only!.key === null) return only!.values[0];
@@ -114,7 +127,10 @@ class ValueOrigins {
     return isWritten && !this.wasWritten(key, value) && !this.readBeforeAnyWrite.has(name);
   }
 
-  /** Returns `value` as rejected if it was read from `key`, and seems to have leaked there from another key. */
+  /**
+   * Returns a list with `value` if it was read from `key` and seems to have leaked there from
+   * another key. Otherwise returns an empty list.
+   */
   rejected(key: string | null, value: unknown): RejectedInitialValue[] {
     const isRejected = this.wasReadBeforeWritten(key, value) && this.leakedFromOtherKey(key, value);
     return isRejected ? [{ key, value }] : [];
@@ -127,7 +143,7 @@ const seenBy = ({ f, value }: RecordedEvent): unknown =>
 const madeBy = ({ f, value }: Pick<RecordedEvent, 'f' | 'value'>): unknown =>
   f === 'cas' && Array.isArray(value) ? (value[1] as unknown) : value;
 
-const OWN: ReadonlySet<RecordedModel> = new Set([
+const REGISTER_MODELS: ReadonlySet<RecordedModel> = new Set([
   'register',
   'update-register',
   'cas-register',
@@ -192,7 +208,7 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
       open.set(process, JSON.stringify(madeBy(event)));
       tried.add(open.get(process)!);
     } else if (type === 'ok' && f !== 'write' && !tried.has(JSON.stringify(seenBy(event)))) {
-      // It was there before any write tried to store it.
+      // This value was read before any write tried to store it, so it can be the initial value.
       others.add(JSON.stringify(seenBy(event)));
     }
     const value = open.get(process);
@@ -208,7 +224,10 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
 
 type Steps = readonly (readonly [f: string, key: string | number, value: unknown])[];
 
-/** Infers each register's initial value: one that a transaction read before any transaction wrote it. */
+/**
+ * Infers the initial value of each register in a transactional history, as the first value that was
+ * read from it before being written to it.
+ */
 function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   const origins = new ValueOrigins();
   const table = new Map<string, unknown>();
@@ -233,7 +252,7 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
  * Initial balances are inferred only if at most this many transfers overlap the first read, because every subset of
  * them must be tried.
  */
-const DOUBTFUL = 3;
+const MAX_OVERLAPPING_TRANSFERS = 3;
 
 interface Transfer {
   readonly from: unknown;
@@ -256,7 +275,7 @@ function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const [over, doubtful] = [true, false].map((isOver) =>
     begun.filter(({ end }) => end < read.call === isOver).map(({ asked }) => asked as Transfer),
   ) as [Transfer[], Transfer[]];
-  if (doubtful.length > DOUBTFUL) return [null];
+  if (doubtful.length > MAX_OVERLAPPING_TRANSFERS) return [null];
   const seen = (which: number): readonly Transfer[] =>
     doubtful.filter((_, i) => (which & (1 << i)) !== 0);
   return Array.from({ length: 1 << doubtful.length }, (_, which) =>

@@ -1,8 +1,12 @@
 /**
- * Parses a sequence of JSON values, however its lines are broken. Each is one of these, or a list of them:
- * - a history: `{id, model, init, events: [[process, type, f, value, key?], ...]}` or `{id, sessions}`
+ * Parses histories from a sequence of JSON values. A value may be on one line or pretty-printed
+ * over several. Each value is one of the following, or a list of them:
+ * - a history: `{id, model, init, events: [[process, type, f, value, key?], ...]}` or `{id,
+ *   sessions}`
  * - an event: `{process, type, f, value, key?}`
- * - a Porcupine operation or event
+ * - an operation or event in the format of the Porcupine checker
+ *
+ * Each line is first parsed alone. If that fails, lines are buffered until their brackets balance.
  */
 import { HistoryBuilder } from './builder.ts';
 import type { RawEvent } from './raw-event.ts';
@@ -19,7 +23,7 @@ import { sessionsOf } from './transactions.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The lines of a value that has not ended yet. */
+/** The buffered lines of a multi-line JSON value whose end has not been read yet. */
 interface OpenValue {
   readonly firstLine: number;
   readonly lines: string[];
@@ -35,14 +39,17 @@ export class JsonLines implements HistoryParser {
   private readonly lines = new LineSplitter(RECORD_LIMITS.line);
   private line = 0;
   private isEmpty = true;
-  /** The lists of events so far that were spread over several lines. */
+  /** The number of multi-line lists of events that have been read so far. */
   private listCount = 0;
   private open: OpenValue | null = null;
-  /** Set after a pretty-printed value was refused: its remaining lines mean nothing by themselves. */
+  /**
+   * True once a pretty-printed value has failed to parse. The rest of the input is then ignored,
+   * because its lines are meaningless alone.
+   */
   private isAbandoned = false;
   /** Collects events that are given one per line. */
   private readonly singleEventBuilder = new HistoryBuilder();
-  /** True if the lines are items of one JSON array that could not be read whole. */
+  /** True if the lines are the items of one JSON array that could not be parsed as a whole. */
   private isInsideArray = false;
   private readonly operations = new PorcupineHistory(this.singleEventBuilder);
   /** The first parse error. If the file has one event per line, an event may be missing, so its history is rejected. */
@@ -91,7 +98,7 @@ export class JsonLines implements HistoryParser {
       }
       if (content === '') return [];
       if (this.isInsideArray) return this.readAlone(content, line);
-      const value = jsonIn(content);
+      const value = tryParseJson(content);
       if (value !== undefined) return this.read(content, line, value);
       this.open = { firstLine: line, lines: [], depth: 0, length: 0 };
     }
@@ -102,7 +109,10 @@ export class JsonLines implements HistoryParser {
     return open.depth > 0 && open.length <= RECORD_LIMITS.line ? [] : this.close();
   }
 
-  /** Reads the buffered lines. If they are not JSON, each is read alone, so that a damaged line costs only itself. */
+  /**
+   * Parses the buffered lines. If they are not valid JSON together, each line is parsed alone, so
+   * that one damaged line does not lose the others.
+   */
   private close(): ReadRecord[] {
     if (!this.open) return [];
     const { lines, firstLine, depth } = this.open;
@@ -113,7 +123,7 @@ export class JsonLines implements HistoryParser {
     const gaps = [...spans, { start: text.length }].map(({ start }, nth) =>
       text.slice(spans[nth - 1]?.end ?? 0, start),
     );
-    const values = gaps.every((gap) => /^[\s,]*$/.test(gap)) ? parts.map(jsonIn) : [];
+    const values = gaps.every((gap) => /^[\s,]*$/.test(gap)) ? parts.map(tryParseJson) : [];
     if (values.length > 0 && !values.includes(undefined))
       return values.flatMap((value, nth) => this.read(parts[nth]!, spans[nth]!.line, value));
     if (!this.isEmpty || !/^\s*[[{]+\s*$/.test(lines[0]!))
@@ -142,7 +152,10 @@ export class JsonLines implements HistoryParser {
     return last.trim() === '' || isJson(last) ? last.trim() : item;
   }
 
-  /** `known` is the value of `text`, if it has been parsed already. */
+  /**
+   * Parses one JSON value, and returns the histories that it completes. `known` is the value of
+   * `text`, if it has already been parsed.
+   */
   private read(text: string | null, line: number, known?: unknown): ReadRecord[] {
     this.isEmpty = false;
     let id = `${this.options.name}:${line}`;
@@ -153,7 +166,8 @@ export class JsonLines implements HistoryParser {
         items === value && !isEvent(value) && !items.some(isEvent) && items.some(isHistory);
       const isSpread = items === value && text!.includes('\n');
       const spans = isSpread || holdsHistories ? spansIn(text!, 1, line) : [];
-      // A bare number or text among the items has no span, and is refused below.
+      // A number or string among the items has no span, because spans cover only lists and objects.
+      // Such a list is rejected below.
       const hasSpans = spans.length > 0 && spans.length === items.length;
       const lineOf = (nth: number): number => (hasSpans ? spans[nth]!.line : line);
       if (items.length > 0 && items.every(isPorcupine)) {
@@ -231,16 +245,16 @@ function fieldsOf(value: unknown, line: number): Fields {
   throw new RecordError('not-a-history', line);
 }
 
-/** Undefined if `text` is not JSON. */
-function jsonIn(text: string): unknown {
+/** Parses JSON, and returns undefined if `text` is not valid. */
+function tryParseJson(text: string): unknown {
   try {
-    return JSON.parse(exact(text));
+    return JSON.parse(quoteUnsafeIntegers(text));
   } catch {
     return undefined;
   }
 }
 
-const isJson = (text: string): boolean => jsonIn(text) !== undefined;
+const isJson = (text: string): boolean => tryParseJson(text) !== undefined;
 
 const isHistory = (value: unknown): boolean =>
   Array.isArray(value) || (isMap(value) && ('events' in value || 'sessions' in value));
@@ -268,7 +282,7 @@ function rawEvent(event: unknown, position: number): RawEvent {
 
 function parsed(text: string | null, line: number, known: unknown): unknown {
   if (text === null) throw new RecordError('too-long', line, { limit: RECORD_LIMITS.line });
-  const value = known ?? jsonIn(text);
+  const value = known ?? tryParseJson(text);
   if (value === undefined) {
     const kind = /^\s*[{[].*[^}\]\s]\s*$/s.test(text) ? 'breaks-off' : 'not-json';
     throw new RecordError(kind, line, { text: inputExcerpt(text.trim()) });
@@ -280,7 +294,7 @@ function parsed(text: string | null, line: number, known: unknown): unknown {
 }
 
 /** Turns unsafe integers into strings, because JSON.parse would round them. */
-function exact(text: string): string {
+function quoteUnsafeIntegers(text: string): string {
   if (!/\d{16}/.test(text)) return text;
   return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+])-?\d{16,}(?![\d.eE])/g, (found) =>
     found.startsWith('"') || Number.isSafeInteger(Number(found)) ? found : `"${found}"`,

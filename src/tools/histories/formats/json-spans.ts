@@ -1,6 +1,12 @@
-/** Finds where JSON's lists and objects begin and end, without parsing them and without recursion. */
+/**
+ * Finds where the lists and objects in a JSON text begin and end, without parsing them and without
+ * recursion.
+ */
 
-/** Calls `visit` at each bracket outside a string, with 1 if it opens and -1 if it closes. False if a string stays open. */
+/**
+ * Calls `visit` for each bracket outside a string, with 1 for an opening and -1 for a closing
+ * bracket. Returns false if the text ends inside a string.
+ */
 function visitBrackets(text: string, visit: (step: number, at: number) => void): boolean {
   let isInString = false;
   for (let at = 0; at < text.length; at++) {
@@ -13,7 +19,10 @@ function visitBrackets(text: string, visit: (step: number, at: number) => void):
   return !isInString;
 }
 
-/** How many brackets a line opens more than it closes. NaN if it ends inside a string, as no line of JSON does. */
+/**
+ * Returns the number of opening brackets in a line minus the number of closing brackets. Returns
+ * NaN if the line ends inside a string, which valid JSON never does.
+ */
 export function depthChangeIn(line: string): number {
   let change = 0;
   return visitBrackets(line, (step) => (change += step)) ? change : NaN;
@@ -25,7 +34,10 @@ export interface JsonSpan {
   readonly line: number;
 }
 
-/** The lists and objects that lie within `depth` others. `text` begins on `firstLine`. */
+/**
+ * Returns the spans of the lists and objects at the nesting level `depth`, where 0 is the top
+ * level. `firstLine` is the line number at which `text` begins.
+ */
 export function spansIn(text: string, depth: number, firstLine: number): JsonSpan[] {
   const spans: JsonSpan[] = [];
   let open = 0;

@@ -1,4 +1,6 @@
-/** Runs the checker that suits a history, from the initial state that suits it best. */
+/**
+ * Chooses the checker for a history's data model, and the initial state that fits the history best.
+ */
 import {
   byKey,
   isEventualModel,
@@ -22,9 +24,12 @@ import type { WeakerModel } from './judged.ts';
 
 export interface RecordOptions extends JudgeOptions {
   readonly weakerModel?: WeakerModel;
-  /** The models to judge transactions by, instead of strict serializability. */
+  /** The isolation models to check transactions against, instead of strict serializability. */
   readonly requestedModels?: readonly IsolationModel[];
-  /** Fields that the checker does not understand, and that the user declares to have no bearing on the verdict. */
+  /**
+   * Event fields that the parser does not understand, but that the user has declared irrelevant to
+   * the verdict.
+   */
   readonly ignoredFields?: readonly string[];
 }
 
@@ -34,7 +39,10 @@ export type AnyJudgement =
   | PromisedJudgement
   | ConvergenceJudgement;
 
-/** If the initial state is unknown, picks the one that fits the history best, so as not to report a false violation. */
+/**
+ * Returns the history with the candidate initial state that fits it best, so that a wrong guess
+ * does not cause a false violation.
+ */
 export function withBestInitialState(
   { history, initialCandidates }: BuiltHistory,
   options: JudgeOptions,

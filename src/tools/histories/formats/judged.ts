@@ -1,4 +1,7 @@
-/** The result of checking one record of a history file. */
+/**
+ * The result of checking one record of a history file. A record is one history, and a file may hold
+ * several.
+ */
 import type {
   DomainJudged,
   IsolationJudgement,
@@ -17,7 +20,10 @@ import type { RecordWarning } from './warnings.ts';
 export const TRANSACTION_LEVELS = ['rc', 'ra', 'cc'] as const;
 export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
 
-/** The models that a history of registers can be checked for in place of linearizability. */
+/**
+ * The weaker consistency models that a history of registers can be checked against instead of
+ * linearizability.
+ */
 export const WEAKER_MODELS = ['sequential', 'causal'] as const;
 export type WeakerModel = (typeof WEAKER_MODELS)[number];
 
@@ -46,7 +52,10 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       readonly init: unknown;
       readonly inferredInitial: { readonly value: unknown } | null;
       readonly judgement: Omit<Judgement, 'model'> & {
-        /** A weaker model means that the history was checked for it instead of linearizability. */
+        /**
+         * The history's data model, or the weaker consistency model if that was checked instead of
+         * linearizability.
+         */
         readonly model: Judgement['model'] | WeakerModel;
       };
       /** For transactional models: the anomalies found and the isolation level that still holds. */
@@ -54,16 +63,25 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         IsolationJudgement,
         'verdict' | 'anomalies' | 'holds' | 'isUnproven'
       > | null;
-      /** If models were promised: those of them that the verdict is about. */
+      /**
+       * The isolation models that the verdict refers to. Present only if the user asked for
+       * specific models.
+       */
       readonly requestedModels?: readonly IsolationModel[];
       /** The first violation of each domain invariant, regardless of the consistency model. */
       readonly breaches: readonly FirstBreach[];
-      /** Absent if the history can tell none of them. */
+      /**
+       * The counts of anomalies such as lost writes and stale reads. Absent if the history does not
+       * allow counting any of them.
+       */
       readonly counts?: AnomalyCounts;
       readonly explanation: Explanation | null;
       /** Line of the first violating event. Null if there is none or the history is on a single line. */
       readonly violationLine: number | null;
-      /** The first violating event's number in the file. `firstBad` is its position in the history that was checked. */
+      /**
+       * The position of the first violating event in the file. It can differ from
+       * `judgement.firstBad`, which is its position in the reordered history that was checked.
+       */
       readonly violationEvent?: number;
       readonly divergenceKind?: DivergenceKind;
       /**
@@ -71,14 +89,23 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
        * instead. Otherwise null.
        */
       readonly satisfiedEventualModel: RecordedModel | null;
-      /** Set if the events were taken in the order of this field, which is not that of the lines. */
+      /**
+       * The field by which the events were sorted. Present only if that order differs from the
+       * order of the lines.
+       */
       readonly sortedBy?: 'index' | 'time';
-      /** How many events were left out as copies of others, if any were. */
+      /** The number of duplicate events that were dropped. Absent if there were none. */
       readonly duplicates?: number;
-      /** The fields that were not understood, if they stand in the way of a pass. */
+      /**
+       * The event fields that were not understood. Present only if the history would otherwise have
+       * passed.
+       */
       readonly unreadFields?: readonly string[];
       readonly warnings: readonly RecordWarning[];
-      /** For the notation of textbooks: the history as it was read, and what was assumed about it. */
+      /**
+       * Present for a history in textbook notation: the history as it was parsed, and the
+       * assumptions that were made about it.
+       */
       readonly textbook?: {
         readonly text: string;
         readonly isTimed: boolean;
@@ -94,4 +121,5 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | { readonly kind: 'broken'; readonly problem: RecordProblem }
 );
 
+/** The first violation of a domain invariant, such as a bank's constant total. */
 export type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;

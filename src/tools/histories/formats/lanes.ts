@@ -4,11 +4,15 @@ import type { JudgedRecord } from './check.ts';
 import { withLiteralNil } from './nil-reads.ts';
 import type { ReadRecord } from './record.ts';
 
-/** Null for a history without times. */
+/**
+ * Builds the data for a history's timeline chart, in which reads and writes are drawn in horizontal
+ * lanes. Returns null if the history has no times.
+ */
 export function lanesOfRecord(record: ReadRecord, judged: JudgedRecord): Lanes | null {
   if (record.kind !== 'history' || judged.kind !== 'history' || !record.timing) return null;
   const { verdict, firstBad } = judged.judgement;
-  // Marks rest on the order of events, so a history whose reading is in doubt gets none.
+  // Mark anomalies only if the history was parsed without doubt, because the marks depend on the
+  // order of its events.
   const isTrusted =
     !record.excerpt &&
     (verdict !== 'unknown' || judged.counts !== undefined || judged.unknownBecause === 'nil-reads');

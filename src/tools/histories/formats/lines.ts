@@ -1,3 +1,7 @@
+/**
+ * Splits text that arrives in chunks into lines, and never buffers more than one line of the
+ * maximum length.
+ */
 export class LineSplitter {
   private readonly maxLineLength: number;
   private partialLine = '';

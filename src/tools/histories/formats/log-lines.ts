@@ -20,7 +20,7 @@ const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
  * Recognises a log from the Porcupine checker, which lacks Jepsen's timestamps. In such a log, a failed compare-and-set
  * means that the register did not hold the expected value.
  */
-const PORCUPINES = /^INFO\s+jepsen\.util - /;
+const PORCUPINE_LOG_LINE = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
 const LOGGED_AT = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:[+-]\d\d:?\d\d)?/;
 
@@ -64,7 +64,7 @@ export class LogLines implements HistoryParser {
     if (text.trim() === '') return;
     const found = EVENT.exec(text.trimEnd());
     this.hasTimestamps ||= DATED.test(text);
-    this.isPorcupineLog ||= PORCUPINES.test(text);
+    this.isPorcupineLog ||= PORCUPINE_LOG_LINE.test(text);
     if (!found) {
       if (isOmissionMark(text)) return void this.builder.omissionLines.push(line);
       if (this.hasTimestamps && !LIKE_EVENT.test(text)) return;

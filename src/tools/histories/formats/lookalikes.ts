@@ -1,6 +1,10 @@
 /**
- * EDN tells apart values that JSON writes alike: `#{1 2}` and `[1 2]`, `:a` and `"a"`, `1` and `1.0`. Where a history
- * holds both of such a pair, the one that JSON cannot write is kept as EDN, so that they are not taken for equal.
+ * Keeps distinct EDN values from comparing as equal after they are converted to JSON.
+ *
+ * EDN distinguishes values that look the same in JSON: `#{1 2}` and `[1 2]`, `:a` and `"a"`, `1`
+ * and `1.0`. If a history contains both values of such a pair, the value that JSON cannot express
+ * is stored as EDN text. The comparison uses each value's "exact form", a second parse that
+ * preserves these differences.
  */
 import { asEdn } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
@@ -8,20 +12,24 @@ import { ednValue } from './edn.ts';
 import { exactElements, exactText } from './exact-form.ts';
 import { ordered } from './raw-event.ts';
 
-/** The events with their values in exact form. Null if no value has one. */
+/**
+ * Returns the events with their values in exact form, or null if no value has a separate exact
+ * form.
+ */
 export function exactEvents(
   events: readonly RecordedEvent[],
   origins: readonly ({ readonly exactValue: unknown } | null)[],
 ): RecordedEvent[] | null {
   if (origins.every((origin) => origin?.exactValue === undefined)) return null;
   return events.map((event, at) => {
-    // An invocation that an excerpt lacks was copied from the completion after it.
+    // A synthetic invocation has no origin in the file. It was copied from the completion after it,
+    // so use that event's origin.
     const { exactValue } = origins[at] ?? origins[at + 1]!;
     return exactValue === undefined ? event : { ...event, value: ordered(exactValue) };
   });
 }
 
-/** `form` is the same value in exact form. */
+/** A function that returns the replacement for `value`. `form` is the same value in exact form. */
 type Replace = (value: unknown, form: unknown) => unknown;
 
 const plainOf = (form: unknown): unknown => ordered(ednValue(exactText(form), 1).value);
@@ -30,13 +38,17 @@ const inEach =
   (replace: Replace): Replace =>
   (value, form) => {
     if (!Array.isArray(value)) return value;
-    // The two forms of a set are sorted differently.
+    // Rebuild a set's elements from the exact form, because the two forms are sorted differently
+    // and their positions do not match.
     const elements = exactElements(form);
     if (elements) return elements.map((element) => replace(plainOf(element), element));
-    return Array.isArray(form) ? value.map((one, at) => replace(one, form[at])) : value;
+    return Array.isArray(form) ? value.map((element, at) => replace(element, form[at])) : value;
   };
 
-/** Replaces each value that `model` compares within the value of an operation `f`. */
+/**
+ * Returns a function that applies `replace` to each part of an operation's value that the checker
+ * for `model` compares. `f` is the operation's name.
+ */
 function inOperation(model: RecordedModel, f: string, replace: Replace): Replace {
   if (f === 'txn')
     return inEach((step, form) => {
@@ -50,7 +62,10 @@ function inOperation(model: RecordedModel, f: string, replace: Replace): Replace
     (Array.isArray(value) && (isPair || isList) ? inEach(replace) : replace)(value, form);
 }
 
-/** These hold numbers or texts, whatever their notation, or are not checked. */
+/**
+ * The data models that need no such treatment. They either hold only numbers or strings, whatever
+ * the notation, or are not checked at all.
+ */
 const WITHOUT_LOOKALIKES: readonly RecordedModel[] = [
   'bank',
   'counter',
@@ -61,7 +76,10 @@ const WITHOUT_LOOKALIKES: readonly RecordedModel[] = [
   'merging',
 ];
 
-/** `exact` holds the same events, with their values in exact form. */
+/**
+ * Returns the events with EDN text in place of each value that would wrongly equal another value in
+ * JSON. `exact` holds the same events, with their values in exact form.
+ */
 export function withLookalikesApart(
   model: RecordedModel,
   events: RecordedEvent[],
@@ -90,7 +108,7 @@ export function withLookalikesApart(
   });
 }
 
-/** The text in EDN of what `value` means in JSON. */
+/** Formats a JSON value as EDN, with its strings as EDN strings and its arrays as vectors. */
 function jsonAsEdn(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(jsonAsEdn).join(' ')}]`;
   if (value === null) return 'nil';

@@ -24,7 +24,10 @@ export type ValueShape =
   | 'balances';
 
 interface ValueShapes {
-  /** Shape of the invocation's value. Ignored for reads. */
+  /**
+   * The shape that the `value` of the operation's `invoke` event must have. It is ignored for
+   * reads.
+   */
   readonly invocationShape: ValueShape;
   /** The shape that the `value` of the operation's `ok` (completion) event must have. */
   readonly completionShape: ValueShape;
@@ -66,7 +69,7 @@ export const isUnchecked = (model: string): model is 'unchecked' | 'merging' =>
   model === 'unchecked' || model === 'merging';
 
 /** Required shape of the initial state. Unlisted models accept anything. */
-const FIRST: Partial<Record<RecordedModel, ValueShape>> = {
+const INITIAL_STATE_SHAPES: Partial<Record<RecordedModel, ValueShape>> = {
   'kv-append': 'text',
   queue: 'list',
   'unordered-queue': 'list',
@@ -125,8 +128,12 @@ export function misfit(
   return FITS[expected](value) ? null : { expected };
 }
 
+/**
+ * Returns null if `init` is a valid initial state for the data model, and otherwise the shape that
+ * it should have.
+ */
 export function misfitFirst(model: RecordedModel, init: unknown): ValueShape | null {
-  const expected = FIRST[model] ?? 'anything';
+  const expected = INITIAL_STATE_SHAPES[model] ?? 'anything';
   return FITS[expected](init) ? null : expected;
 }
 
@@ -147,7 +154,8 @@ function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
       writes ||= f === 'w' || f === 'write';
     }
   }
-  // A register may hold a list, too.
+  // Reads of lists imply `list-append` only if nothing is written, because a register can hold a
+  // list too.
   return readsLists && !writes ? 'list-append' : model;
 }
 
@@ -160,8 +168,12 @@ const REGISTER_NAMES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Gets and puts as a register's reads and writes, if a register's model is `named`, or if `kv-append` cannot hold them:
- * its values are texts, and it has no `cas`. Null otherwise, or if the events are no register's.
+ * Converts `get` and `put` operations to a register's `read` and `write`, and returns the events
+ * with their model.
+ *
+ * It does so if `named` is a register model, or if the events do not fit the `kv-append` model,
+ * which allows only string values and has no `cas`. Otherwise, or if the events have operations
+ * that a register lacks, it returns null.
  */
 export function asRegister(events: readonly RecordedEvent[], named: RecordedModel | undefined) {
   if (named && !Object.hasOwn(OPERATIONS[named], 'write')) return null;
@@ -174,7 +186,9 @@ export function asRegister(events: readonly RecordedEvent[], named: RecordedMode
     )
   )
     return null;
-  // If 41 is put and "41" is got, the recorder changed its type, and a register would call that a violation.
+  // Do not convert if a value appears both as a string and as another type, such as a put of 41 and
+  // a get of "41". The recording tool changed the type, and the register checker would report a
+  // false violation.
   const values = events.flatMap(({ type, value }) =>
     value !== null && (type === 'invoke' || type === 'ok') ? [value] : [],
   );
@@ -199,11 +213,13 @@ export function inferModel(events: readonly RecordedEvent[], origin: HistoryForm
   if (used.has('broadcast')) return 'eventual-set';
   const answers = events.filter(({ type, f }) => type === 'ok' && f === 'read');
   if (used.has('add')) return answers.some(({ value }) => isNumber(value)) ? 'counter' : 'set';
-  // What is written is a register, whatever its values look like.
+  // Infer a bank from reads of balances only if nothing is written. A history with writes is a
+  // register's, whatever its values look like.
   const isOnlyRead = !used.has('write') && !used.has('cas') && answers.length > 0;
   if (isOnlyRead && answers.every(({ value }) => FITS.balances(value))) return 'bank';
   if (origin === 'log') return 'cas-strict';
-  // Knossos takes a read of nil to match anything. A violation stands in spite of that; a pass must not need it.
+  // In Jepsen's register model, which Knossos uses, a read of nil matches any value. A violation
+  // under that lenient model is real. A pass is checked again later with nil as an ordinary value.
   const nil = origin === 'edn' && answers.some(({ value }) => value === null);
   return used.has('cas') || nil ? 'cas-jepsen' : 'register';
 }

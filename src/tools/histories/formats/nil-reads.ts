@@ -1,6 +1,7 @@
 /**
- * In Knossos's models, a read of nil matches any value. That convention may be chosen, by naming such a model, but is
- * never assumed in a history's favour.
+ * Handles reads of nil. In the models of the Knossos checker, a read of nil matches any value. The
+ * user can choose that convention by naming such a model. If the model was only inferred, the
+ * history must also pass with nil as an ordinary value.
  */
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../engine/internal.ts';
 import type { BuiltHistory } from './builder.ts';
@@ -17,7 +18,10 @@ const readsNil = ({ type, f, value }: RecordedEvent): boolean =>
     ? value.some(([step, , seen]) => String(step).startsWith('r') && seen === null)
     : f === 'read' && value === null);
 
-/** The history under the model in which nil is a value. Null if it reads no nil, or its model was named. */
+/**
+ * Returns the history with the stricter model in which nil is an ordinary value. Returns null if
+ * the history never reads nil, if its model was named, or if there is no stricter model.
+ */
 export function withLiteralNil({
   history,
   compatibleModels,

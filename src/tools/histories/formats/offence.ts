@@ -1,12 +1,19 @@
-/** Finds the two or three requests that show what went wrong in a recording, all about one number of its set. */
+/**
+ * Finds an example of an anomaly in a recorded history of a real database, whose clients add
+ * numbers to a set and read it. The example is two or three requests that all concern the same
+ * number.
+ */
 import { marksOf } from '../../../engine/internal.ts';
 import { RecordReader } from './reader.ts';
 
 interface OffenceStep {
-  /** `final` is the final read, which lacks the number. */
+  /**
+   * What the request did: an add was `confirmed` or `unconfirmed`, a read `shows` or `lacks` the
+   * number, or the `final` read lacks it.
+   */
   readonly act: 'confirmed' | 'unconfirmed' | 'shows' | 'lacks' | 'final';
   readonly side: string | null;
-  /** Since the cut began. */
+  /** The time since the network partition began. */
   readonly atMs: number;
 }
 
@@ -22,13 +29,17 @@ type Found = readonly [value: unknown, ...steps: (readonly [OffenceStep['act'], 
 const membersOf = ({ answered }: Operation) => answered as readonly unknown[];
 const lacks = (read: Operation, value: unknown): boolean => !membersOf(read).includes(value);
 
-/** A lost write, else a dirty read, else a stale one, else a read that lacks what an earlier one showed. */
+/**
+ * Returns an example of the most serious anomaly. In order, these are a lost write, a dirty read, a
+ * stale read, and a read that lacks a number that an earlier read returned.
+ */
 function worstIn({ operations, marked }: Marks): Found | null {
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');
   const adds = operations.filter(({ f }) => f === 'add');
   const final = reads.at(-1)!;
   const added = (add: Operation) => [add.type === 'ok' ? 'confirmed' : 'unconfirmed', add] as const;
-  // The first of a kind may be a matter of milliseconds, so the middle one is taken.
+  // Pick the middle anomaly of each kind. The first may be wrong by only milliseconds, which makes
+  // a poor example.
   const [lost, dirty, stale] = [marked.lost, marked.dirty, marked.stale].map(
     (indices) => operations.filter(({ index }) => indices.has(index))[indices.size >> 1],
   );
@@ -46,14 +57,17 @@ function worstIn({ operations, marked }: Marks): Found | null {
   for (const read of reads) {
     const shown = new Set(membersOf(read));
     const isMissing = (value: unknown): boolean => !shown.has(value);
-    const earlier = reads.findLast((one) => one.end < read.call && membersOf(one).some(isMissing));
+    const earlier = reads.findLast((other) => other.end < read.call && membersOf(other).some(isMissing));
     const add = earlier && adds.find(({ asked }) => isMissing(asked) && !lacks(earlier, asked));
     if (add) return [add.asked, added(add), ['shows', earlier], ['lacks', read]];
   }
   return null;
 }
 
-/** Takes a text that `figuresOfRecording` accepts. Null if no answer in it is wrong. */
+/**
+ * Returns an example of the most serious anomaly in a recording, or null if it has none. `text`
+ * must be a recording that `figuresOfRecording` accepts.
+ */
 export function offenceOfRecording(text: string): Offence | null {
   const reader = new RecordReader({ name: 'recording', format: 'jsonl', model: null });
   const [record] = [...reader.push(text), ...reader.end()];

@@ -1,29 +1,37 @@
 /**
- * Recognizes the lines with which people and tools mark that they left a part of a history out, such as `...`.
+ * Recognizes lines such as `...`, with which people and tools mark that they left out a part of a
+ * history.
  *
- * A mark before the first event or after the last one makes the history an excerpt. A mark between events also leaves a
- * gap. The omitted operations could explain any answer, so a history with a gap is never decided.
+ * A mark before the first event or after the last event makes the history an excerpt. A mark
+ * between events also means that there is a gap. The omitted operations could explain any result,
+ * so a history with a gap always gets the verdict `unknown`.
  */
 import { firstWhere } from '../../../engine/internal.ts';
 import { isNemesis } from './recorded-order.ts';
 import type { FileEvent } from './recorded-order.ts';
 
 const MARK_LENGTH_MAX = 120;
-/** Comment signs, brackets and rules may surround a mark. */
+/** Matches the comment characters, brackets and dashes that may surround a mark. */
 const DECORATION = /^[\s;#/*<([{~=-]+|[\s,*/>)\]}~=-]+$/g;
-/** Two dots before a slash begin a path. */
+/** Matches an ellipsis. Two dots before a slash are excluded, because they begin a file path. */
 const DOTS = /^(?:\. ?\.(?![/\\])|…|⋮)|^\d+ .*\blines?\b.*(?:\.\.\.|…)$/;
 const SUBJECT = String.raw`(?:(?:[\d,]+|many|some|more|similar|other|lines?|events?|output|log) )*`;
 const WORDS = new RegExp(
   String.raw`^${SUBJECT}(?:snip(?:ped)?|omitted|truncated|skipped|elided|more lines)\b[\w ,.…]*$`,
   'i',
 );
-/** A log also uses these verbs for nodes and links, so they mark an omission only if they have no other object. */
+/**
+ * Matches marks such as "20 lines removed". Logs also use these verbs for nodes and links, so the
+ * line may not contain any other noun.
+ */
 const COMMON_WORDS = new RegExp(
   String.raw`^${SUBJECT}(?:removed|deleted|cut|left out)(?: here| for brevity| [\d,]+ lines)?[ .…]*$`,
   'i',
 );
-/** A Java stack trace, of which Jepsen's logs have many, abbreviates its own frames in this way. */
+/**
+ * Matches the line with which a Java stack trace abbreviates its frames. Jepsen's logs have many of
+ * these, and they are not omission marks.
+ */
 const STACK_FRAMES = /^\s+\.\.\. \d+ (?:more|common frames omitted)\s*$/;
 
 export function isOmissionMark(line: string): boolean {
@@ -34,7 +42,10 @@ export function isOmissionMark(line: string): boolean {
   return [DOTS, WORDS, COMMON_WORDS].some((mark) => mark.test(text));
 }
 
-/** The first of `markLines` that stands between two of the events. */
+/**
+ * Returns the first line in `markLines` that lies between two events, or undefined if there is
+ * none.
+ */
 export function gapAmong(events: readonly FileEvent[], markLines: readonly number[]) {
   const first = events.reduce((least, { line }) => Math.min(least, line), Infinity);
   const last = events.reduce((most, { line }) => Math.max(most, line), 0);

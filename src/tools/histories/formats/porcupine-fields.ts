@@ -1,6 +1,7 @@
 /**
- * Parses a Porcupine operation's user-defined `Input` and `Output`. Supports the shapes of Porcupine's key-value
- * example and MIT 6.5840's labs, and warns of other fields.
+ * Parses the user-defined `Input` and `Output` of an operation in a history from Porcupine, the Go
+ * linearizability checker. It supports the structs of Porcupine's key-value example and of MIT
+ * 6.5840's labs, and warns about any other fields.
  */
 import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 import { httpStatusOf, isErrorText, statusOf } from './status.ts';
@@ -12,7 +13,10 @@ export type PorcupineFields = Readonly<Record<string, unknown>>;
 
 const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
 
-/** The object's fields, with names lower-cased and underscores removed. Returns {} for a non-object. */
+/**
+ * Returns the object's fields, with their names lower-cased and underscores removed. Returns {} for
+ * a non-object.
+ */
 export function normalizedFields(value: unknown): PorcupineFields {
   if (!isMap(value)) return {};
   return Object.fromEntries(Object.entries(value).map(([name, of]) => [plainName(name), of]));
@@ -60,7 +64,7 @@ const NAMES = new Map(
 );
 
 export const isRead = ({ f }: PorcupineRequest): boolean => f === 'get' || f === 'read';
-/** True for an empty or zero value, which is how Go serializes an unused field. */
+/** Returns true for an empty or zero value, which is how Go serializes an unused field. */
 const isZero = (value: unknown): boolean => (value ?? '') === '' || value === 0;
 
 export function requestOf(input: unknown, place: PorcupinePlace): PorcupineRequest {
@@ -98,8 +102,8 @@ export interface PorcupineResponse {
   readonly value: unknown;
   readonly version: number | undefined;
   /**
-   * A second interpretation of an unrecognised status text, which might mean a timeout: the status to use if the server
-   * did in fact reply.
+   * The status to try as well if the status text was not recognised. Such a text may mean a
+   * timeout, but it may also mean that the server replied with this status.
    */
   readonly alternativeStatus?: Status;
   /** Set if the status is `unknown` only because its text is not recognised. */
@@ -131,7 +135,7 @@ interface StatusField {
   readonly isError: boolean;
 }
 
-function statedBy(name: string, value: unknown, reads: boolean): readonly StatusField[] {
+function parseStatusField(name: string, value: unknown, reads: boolean): readonly StatusField[] {
   const flag = FLAGS.get(name);
   if (!flag || value === null) return [];
   const text = inputExcerpt(value);
@@ -156,8 +160,8 @@ function outcomeOf(
   reads: boolean,
   { line, warnings }: PorcupinePlace,
 ): Pick<PorcupineResponse, 'status' | 'alternativeStatus' | 'isUnread'> {
-  const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
-  const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isBoolean));
+  const status = CAUTION.find((candidate) => stated.some((field) => field.status === candidate)) ?? 'ok';
+  const unread = stated.filter((field) => field.status === null && (status === 'ok' || !field.isBoolean));
   if (status === 'unknown' || unread.length === 0) return { status };
   for (const { text } of unread) warnings.add('unread-status', line, { status: text });
   const mayBeAnswered = status === 'ok' || (reads && status === 'absent');
@@ -180,7 +184,7 @@ export function answerOf(
   const fields: PorcupineFields = isMap(output) ? normalizedFields(output) : bare;
   warnOfOthers(output, [...STATUS_FIELDS, 'value', 'version'], 'Output.', place);
   const stated = [...Object.entries(fields), ...Object.entries(operationFields)].flatMap(
-    ([name, value]) => statedBy(name, value, reads),
+    ([name, value]) => parseStatusField(name, value, reads),
   );
   // Treat a `get`'s null output as missing, because it is ambiguous: either "not found" or "no reply".
   const isMissing = reads && (output === undefined || (output === null && request.f === 'get'));

@@ -1,6 +1,7 @@
 /**
- * Translates histories of the versioned key-value store in MIT 6.5840's labs, where a put must name the current version
- * (0 for a new key), into strict compare-and-set on `[value, version]` pairs.
+ * Translates histories of the versioned key-value store in MIT 6.5840's labs into strict
+ * compare-and-set operations on `[value, version]` pairs. In that store, a put must name the key's
+ * current version, which is 0 for a new key.
  */
 import { isRead } from './porcupine-fields.ts';
 import type { PorcupineResponse, PorcupineRequest } from './porcupine-fields.ts';
@@ -39,7 +40,7 @@ export function asCompareAndSet(
   for (const [key, version, value] of [...made('ok'), ...seen, ...made('unknown')]) {
     if (!values.has(nameOf(key, version))) values.set(nameOf(key, version), value);
   }
-  const wasSeen = new Set(seen.map((each) => nameOf(...each)));
+  const wasSeen = new Set(seen.map((parts) => nameOf(...parts)));
   const stateAt = (key: unknown, version: number): unknown =>
     version === 0 ? null : [values.get(nameOf(key, version)) ?? null, version];
 

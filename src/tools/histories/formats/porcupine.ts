@@ -1,7 +1,8 @@
 /**
- * Parses Porcupine's two history forms, with case-insensitive field names: timed operations `{ClientId, Input,
- * Call, Output, Return}` and ordered events `{ClientId, Kind, Value, Id}`. At equal times, calls sort before
- * returns, so the operations count as concurrent.
+ * Parses the two history forms of Porcupine, the Go linearizability checker: timed operations
+ * `{ClientId, Input, Call, Output, Return}` and ordered events `{ClientId, Kind, Value, Id}`. Field
+ * names are case-insensitive. At equal times, calls sort before returns, so the operations count as
+ * concurrent.
  */
 import { HistoryBuilder } from './builder.ts';
 import type { HistoryMetadata } from './builder.ts';
@@ -36,7 +37,10 @@ const KINDS = new Map([
 /** A timestamp as whole and fractional parts. The bigint keeps nanoseconds since 1970 exact. */
 type Time = readonly [whole: bigint, rest: number];
 
-/** A time that a number would round stays a text of digits, as the JSON reader gave it. */
+/**
+ * Converts a timestamp back to its form in the file. A time that is too large for a number is
+ * returned as a string of digits.
+ */
 const writtenTimeOf = ([whole, rest]: Time): string | number =>
   whole > Number.MAX_SAFE_INTEGER ? String(whole) : Number(whole) + rest;
 
@@ -54,6 +58,10 @@ interface Operation {
 
 const UNANSWERED: PorcupineResponse = { status: 'unknown', value: null, version: undefined };
 
+/**
+ * Collects Porcupine's operations or events, and translates them into invocations and completions
+ * for a `HistoryBuilder`.
+ */
 export class PorcupineHistory {
   readonly builder: HistoryBuilder;
   private readonly operations: Operation[] = [];
@@ -117,7 +125,7 @@ export class PorcupineHistory {
     line: number,
   ): Operation {
     const request = requestOf(input, { line, warnings: this.builder.warnings });
-    // In Go, a `ClientId` that is left out is 0.
+    // A missing `ClientId` means 0, which is Go's default value.
     const client = inputExcerpt(clientid ?? 0);
     const operation = {
       client,
@@ -162,14 +170,17 @@ export class PorcupineHistory {
     });
     moments.sort((a, b) => compared(a.at, b.at) || Number(a.isCompletion) - Number(b.isCompletion));
     for (const { at, event, line } of moments) {
-      // Events have an order, but no times.
+      // Omit the time if the file is in the event form, which has an order but no real times.
       const time = this.eventCount > 0n ? null : writtenTimeOf(at);
       this.builder.add({ ...event, otherFields: { time } }, line);
     }
     return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
   }
 
-  /** Copies of the history in which unrecognized statuses count as replies, and as failures, instead of timeouts. */
+  /**
+   * Returns alternative interpretations of the history. Unrecognized statuses normally count as
+   * timeouts. In one copy they count as replies, and in another as failures.
+   */
   otherReadings(): PorcupineHistory[] {
     const meanings = [
       ({ alternativeStatus }: PorcupineResponse) => alternativeStatus,

@@ -1,4 +1,7 @@
-/** Errors in history files, as a kind and parameters. The messages are in i18n/. */
+/**
+ * Defines the errors that parsing a history file can report. Each is a kind with parameters, which
+ * `../problem-text.ts` turns into a sentence.
+ */
 import { withEdnShown } from '../../../engine/internal.ts';
 import type { ExplainedProblem } from '../../model/textbook/examples.ts';
 
@@ -44,7 +47,7 @@ export type RecordProblemKind =
 
 export interface RecordProblem {
   readonly kind: RecordProblemKind;
-  /** 1-based line in the file. */
+  /** The line number in the file, counted from 1. */
   readonly line: number;
   /** The 0-based index of the faulty event, if the whole history is on one line. Otherwise null. */
   readonly eventIndex: number | null;
@@ -53,11 +56,17 @@ export interface RecordProblem {
    * whole history is on one line.
    */
   readonly parameters: Readonly<Record<string, string | number>>;
-  /** This is set if the text looks like a textbook history. It describes the problem more exactly than `kind` does. */
+  /**
+   * The error from the parser of textbook notation, which is more precise than `kind`. Present only
+   * if the text looks like a history in that notation.
+   */
   readonly textbook?: ExplainedProblem;
 }
 
-/** Thrown only inside history-io: the parsers catch it and return a `broken` record. */
+/**
+ * An error in a history file. It never leaves the parsers, which catch it and return a `broken`
+ * record.
+ */
 export class RecordError extends Error {
   readonly problem: RecordProblem;
 
@@ -72,8 +81,9 @@ export class RecordError extends Error {
   }
 }
 
+/** Formats a value from the input for an error message, shortened to 60 characters. */
 export function inputExcerpt(value: unknown): string {
-  // A blank text is quoted, or a message would have a gap in its place.
+  // Put quotes around a blank string, which would otherwise be invisible in the message.
   const text =
     typeof value === 'string' && value.trim() !== ''
       ? value

@@ -1,4 +1,7 @@
-/** Chooses the proof that suits a violation in a recorded history. */
+/**
+ * Builds the explanation of a violation in a history: a few operations that together prove it. The
+ * method depends on the data model and on the kind of violation.
+ */
 import { firstUnder, operationsOf } from '../../../engine/internal.ts';
 import type { RecordedHistory, RecordedOperation } from '../../../engine/internal.ts';
 import {
@@ -11,9 +14,12 @@ import type { Explanation } from '../../../formats/history/explain.ts';
 import type { AnyJudgement, RecordOptions } from './judge.ts';
 import { setProof } from './set-proof.ts';
 
-const SHORT_PROOF = 3;
+const MAX_SHORT_PROOF_OPERATIONS = 3;
 
-/** The proof, if the read that ends at `firstBad` shows an element that nobody had begun to add. */
+/**
+ * Returns an explanation if the set's read that ends at event `firstBad` contains an element that
+ * no client had started to add. Otherwise returns null.
+ */
 function inventedElement(
   { init }: RecordedHistory,
   operations: readonly RecordedOperation[],
@@ -27,9 +33,9 @@ function inventedElement(
     .filter(({ f, key, call }) => f === 'add' && key === read.key && call < read.end)
     .map(({ asked }) => asked);
   const first = [firstUnder(init, read.key) ?? []].flat();
-  const known = new Set([...first, ...added].map((one) => JSON.stringify(one)));
+  const known = new Set([...first, ...added].map((element) => JSON.stringify(element)));
   const value = (read.answered as readonly unknown[]).find(
-    (one) => !known.has(JSON.stringify(one)),
+    (element) => !known.has(JSON.stringify(element)),
   );
   if (value === undefined) return null;
   return explainDivergence(
@@ -49,7 +55,7 @@ export function explanationOf(
   const invented = history.model === 'set' && inventedElement(history, operations, firstBad);
   if (invented) return invented;
   const isLongSet =
-    history.model === 'set' && (witness?.operations.length ?? Infinity) > SHORT_PROOF;
+    history.model === 'set' && (witness?.operations.length ?? Infinity) > MAX_SHORT_PROOF_OPERATIONS;
   const short =
     isLongSet &&
     firstBad !== null &&

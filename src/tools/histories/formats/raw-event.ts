@@ -1,4 +1,4 @@
-/** An event as a parser found it, and its validation. */
+/** Defines the unvalidated event that the history parsers produce, and validates it. */
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import { withWholeSteps } from './answers.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
@@ -11,9 +11,15 @@ export interface RawEvent {
   readonly value: unknown;
   /** Undefined if the format has no key field; the key may then be part of the value. */
   readonly key: unknown;
-  /** For EDN: the value in a form that keeps what JSON would lose. Absent if that is the value itself. */
+  /**
+   * The value in a form that keeps the EDN distinctions that JSON loses, such as `:a` versus `"a"`.
+   * Absent for other formats, or if it would equal `value`.
+   */
   readonly exactValue?: unknown;
-  /** When a log's line was written, in nanoseconds. It orders the events, but is not shown as their time. */
+  /**
+   * The timestamp of the event's log line, in nanoseconds. It is used to sort the events, but is
+   * not displayed as their time.
+   */
   readonly loggedAt?: number;
   readonly otherFields?: Readonly<Record<string, unknown>>;
 }
@@ -52,10 +58,11 @@ export function checked(
   };
 }
 
+/** Creates the error for a completion that has no matching invocation. */
 export const completesNothing = ({ process, type }: RecordedEvent, line: number): RecordError =>
   new RecordError('completes-nothing', line, { process: inputExcerpt(process), type });
 
-/** Names an event's operation and key in an error message. */
+/** Describes an event's operation and key, for an error message. */
 export const subjectOf = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 

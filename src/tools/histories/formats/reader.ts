@@ -1,4 +1,10 @@
-/** Parses history files as streams. A malformed history yields a `broken` record, and is never partly checked. */
+/**
+ * The entry point for parsing a history file. `RecordReader` detects the format from the start of
+ * the file, and streams the text to that format's parser.
+ *
+ * Call `push` with each chunk of text, and then `end`. Both return the records that they completed,
+ * one for each history. A malformed history yields a `broken` record, and is never partly checked.
+ */
 import { looksLikeTextbook } from '../../model/textbook/parse.ts';
 import { EdnHistories } from './edn-histories.ts';
 import { ElleExplanations, QUOTED_TRANSACTION } from './elle-explanations.ts';
@@ -16,8 +22,11 @@ const NOTATIONS = {
   log: LogLines,
   textbook: TextbookLines,
 } as const;
-/** How many characters to buffer before detecting the format. Large, because a file may start with comments. */
-const BEGINNING = 4096;
+/**
+ * The number of characters to buffer before detecting the format. It is large because a file may
+ * start with comments.
+ */
+const DETECTION_PREFIX_LENGTH = 4096;
 
 export class RecordReader {
   private readonly options: ReadOptions;
@@ -31,7 +40,7 @@ export class RecordReader {
   push(text: string): ReadRecord[] {
     if (this.parser) return this.parser.push(text);
     this.bufferedPrefix += text;
-    return this.bufferedPrefix.length < BEGINNING ? [] : this.begin();
+    return this.bufferedPrefix.length < DETECTION_PREFIX_LENGTH ? [] : this.begin();
   }
 
   end(): ReadRecord[] {
@@ -51,15 +60,18 @@ export class RecordReader {
 
 const FENCE = /^[ \t]*(?:```|~~~)/m;
 
-/** Returns null if the text, which is the start of a file, is in no known format. */
+/**
+ * Chooses a parser from `text`, the start of a file. Returns null if the format is not recognised.
+ */
 function parserFor(text: string, options: ReadOptions): HistoryParser | null {
   const content = contentOf(text);
   const detected = formatOf(content);
   const isData = detected === 'jsonl' || /^[\s,]*(?:[{[(;]|#\w)/.test(content);
-  const isElles = !isData && text.slice(0, BEGINNING).search(QUOTED_TRANSACTION) >= 0;
+  const isElles = !isData && text.slice(0, DETECTION_PREFIX_LENGTH).search(QUOTED_TRANSACTION) >= 0;
   if (isElles && (options.format ?? 'edn') === 'edn') return new ElleExplanations(options);
-  // A thread has prose before its first code block.
-  const fence = text.slice(0, BEGINNING).search(FENCE);
+  // The text may be copied from a discussion thread, with prose before its first Markdown code
+  // block. In that case, detect the format from the block.
+  const fence = text.slice(0, DETECTION_PREFIX_LENGTH).search(FENCE);
   const isInThread = detected === null && fence > 0 && text.slice(0, fence).trim() !== '';
   const format = options.format ?? (isInThread ? formatOf(contentOf(text.slice(fence))) : detected);
   if (format === null) return null;
@@ -72,7 +84,10 @@ function parserFor(text: string, options: ReadOptions): HistoryParser | null {
 /** Leading Markdown code fences and comments, which format detection skips. */
 const REMARKS = /^(?:\s*(?:```|~~~|\/\/|#\s)[^\r\n]*[\r\n]+)+/;
 
-/** The text from which the format is detected. An excerpt may begin with a mark for the lines that it leaves out. */
+/**
+ * Returns the text to detect the format from. It skips leading comments and code fences, and a
+ * first line such as `...` that marks omitted lines.
+ */
 const contentOf = (text: string): string =>
   text
     .replace(REMARKS, '')

@@ -9,14 +9,18 @@ import type { SessionTransaction } from './transactions.ts';
 
 export type RecordFormat = 'jsonl' | 'edn' | 'log' | 'textbook';
 
+/** One history as it was parsed from a file, or the problem that made it unreadable. */
 export type ReadRecord = { readonly id: string; readonly line: number } & (
   | (BuiltHistory & {
       readonly kind: 'history';
-      /** Source line of each event, or null if the history is on a single line. */
+      /** The line number of each event, or null if the history is on a single line. */
       readonly eventLines: readonly number[] | null;
-      /** If the file has statuses that are not recognized: the history under each other meaning that they may have. */
+      /**
+       * The same history under each other meaning that its unrecognized status values may have.
+       * Present only if it has such statuses.
+       */
       readonly otherReadings?: readonly ReadRecord[];
-      /** Set if the file is in the notation of textbooks. */
+      /** The history as it was written, if the file uses textbook notation. */
       readonly textbook?: TextbookHistory;
     })
   | { readonly kind: 'transactions'; readonly sessions: readonly (readonly SessionTransaction[])[] }
@@ -29,7 +33,10 @@ export interface ReadOptions {
   readonly format: RecordFormat | null;
   /** The data model to check against. If null, the model named in the file is used, or one is inferred. */
   readonly model: RecordedModel | null;
-  /** Overrides the initial state of every history. Undefined means use the file's, or infer it. */
+  /**
+   * The initial state to use for every history. If it is undefined, the file's own initial state is
+   * used, or one is inferred.
+   */
   readonly init?: unknown;
 }
 
@@ -38,7 +45,7 @@ export interface HistoryParser {
   end(): ReadRecord[];
 }
 
-/** Converts a RecordError to a `broken` record. Rethrows any other error, since that is a bug. */
+/** Converts a `RecordError` to a `broken` record. Rethrows any other error, since that is a bug. */
 export function broken(error: unknown, id: string): ReadRecord & { readonly kind: 'broken' } {
   if (!(error instanceof RecordError)) throw error;
   const { problem } = error;
@@ -67,7 +74,7 @@ export function buildRecord(
   }
 }
 
-/** The same history in each other order that its file may mean. */
+/** Returns a copy of the history for each other order of events that its file allows. */
 export function inOtherOrders({
   disorder,
   ...record
@@ -85,7 +92,11 @@ export function inOtherOrders({
   return [...inOrders(history.events, disorder?.orders), ...inOrders(apart ?? [], clients?.orders)];
 }
 
-/** If nothing says how joined logs interleave: for each log, the history with only that log's order. */
+/**
+ * For a file of concatenated logs whose interleaving is unknown, returns one history for each log.
+ * In each, only that log's operations are ordered, and all others are pending. Returns undefined
+ * for any other file.
+ */
 export const byEachLog = ({
   disorder,
   ...record
@@ -95,7 +106,10 @@ export const byEachLog = ({
     history: { ...record.history, events: withOthersPending(record.history.events, log) },
   }));
 
-/** Parses an initial value as a user types it: JSON, EDN's `nil`, or else a text. */
+/**
+ * Parses an initial value that a user typed. It can be JSON or EDN's `nil`, and anything else is
+ * taken as a string.
+ */
 export function initialValueOf(text: string): unknown {
   try {
     return JSON.parse(text);

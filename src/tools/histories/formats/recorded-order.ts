@@ -1,4 +1,11 @@
-/** Puts a file's events in the order in which they happened, where their indexes or times say what that is. */
+/**
+ * Sorts a file's events into the order in which they happened, and removes duplicates.
+ *
+ * Events are sorted by index if every client event has its own index. Otherwise they are sorted by
+ * time, but only if each process's invocations and completions then still alternate. If neither
+ * works, they keep the order of the lines, and `event-order.ts` later finds the other possible
+ * orders. A "stamp" is an event's index or time.
+ */
 import { ordered } from './raw-event.ts';
 import type { RawEvent } from './raw-event.ts';
 import { isTimeOfDay, timeOf } from './timing.ts';
@@ -6,24 +13,29 @@ import { isTimeOfDay, timeOf } from './timing.ts';
 export interface FileEvent {
   readonly raw: RawEvent;
   readonly line: number;
-  /** Its position among the file's client events. */
+  /** The event's position among the file's client events. */
   readonly number: number;
 }
 
 export interface RecordedOrder {
   readonly events: readonly FileEvent[];
-  /** Set if the events were moved. */
+  /** The field by which the events were sorted. Present only if sorting changed their order. */
   readonly sortedBy?: 'index' | 'time';
-  /** True if a call and another process's return share a time, and the lines cannot say which came first. */
+  /**
+   * True if an invocation and another process's completion have the same time, and the order of the
+   * lines does not show which came first.
+   */
   readonly hasTies?: boolean;
-  /** How many events were left out as copies of others. */
+  /** The number of duplicate events that were removed. */
   readonly duplicates?: number;
 }
 
 const SLIGHT = 0.001;
 const HALF_A_DAY = 12 * 3600e9;
 
+/** Returns true for an event of the nemesis, which is Jepsen's fault injector. */
 export const isNemesis = ({ process }: RawEvent): boolean => process === 'nemesis';
+/** Returns the time by which an event is sorted: that of its log line, or else its `time` field. */
 export const momentOf = (raw: RawEvent): number | null => raw.loggedAt ?? timeOf(raw);
 
 export function indexOf({ otherFields }: RawEvent): number | null {
@@ -32,8 +44,9 @@ export function indexOf({ otherFields }: RawEvent): number | null {
 }
 
 /**
- * Null if the stamps never fall. Otherwise the position of the first that does, and whether none is out of place by
- * more than a thousandth of their range.
+ * Finds the first stamp that is lower than an earlier stamp, and returns its position. `isSlight`
+ * is true if no stamp is out of place by more than a thousandth of the stamps' range. Returns null
+ * if the stamps never decrease.
  */
 export function backwardSteps(stamps: readonly (number | null)[]) {
   let earliest = Infinity;
@@ -61,8 +74,9 @@ export function inRecordedOrder(events: readonly FileEvent[]): RecordedOrder {
 }
 
 /**
- * Rotated logs may overlap. But logs that each count from 0 may hold identical events by chance, and so may one tick of a
- * clock. So identical events are taken for copies only if the history has a single order without them.
+ * Removes the duplicate events that overlapping rotated logs produce. Events can also be identical
+ * by chance, if several logs each count from 0 or if the clock is coarse. So identical events are
+ * removed only if the remaining events have a single consistent order.
  */
 function withoutCopies(events: readonly FileEvent[]): readonly FileEvent[] {
   const byIndex = withoutIdentical(events, indexOf);
@@ -98,7 +112,10 @@ function byStamps(events: readonly FileEvent[]): RecordedOrder {
   };
 }
 
-/** Null if the lines are in the order of time already, or the times do not give an order. */
+/**
+ * Sorts the events by time. Returns null if they are already in time order, or if their times do
+ * not give a consistent order.
+ */
 function byTime(events: readonly FileEvent[], clients: readonly RawEvent[]): RecordedOrder | null {
   const times = clients.map(momentOf);
   const disorder = times.includes(null) ? null : backwardSteps(times);
@@ -109,12 +126,13 @@ function byTime(events: readonly FileEvent[], clients: readonly RawEvent[]): Rec
   const mayCrossMidnight =
     clients.some(isTimeOfDay) && momentOf(own.at(-1)!)! - momentOf(own[0]!)! > HALF_A_DAY;
   if (mayCrossMidnight || !takeTurns(own)) return null;
-  // The lines of a single log, read in either direction, give the order of events that share a time.
+  // Ties are ambiguous only if several logs were joined. In a single log, whether oldest or newest
+  // first, the lines give the order of events with equal times.
   const isOneLog = isNewestFirst || disorder.isSlight;
   return { events: sorted, sortedBy: 'time', hasTies: !isOneLog && hasTies(own) };
 }
 
-/** A fault without a stamp goes last. */
+/** Sorts events by their stamps. A fault event without a stamp is placed last. */
 function sortedBy(events: readonly FileEvent[], stampOf: (raw: RawEvent) => number | null) {
   const stamps = events.map(({ raw }) => stampOf(raw) ?? Number.MAX_VALUE);
   return [...events.keys()].sort((a, b) => stamps[a]! - stamps[b]!).map((at) => events[at]!);
@@ -122,7 +140,10 @@ function sortedBy(events: readonly FileEvent[], stampOf: (raw: RawEvent) => numb
 
 const isCall = ({ type }: RawEvent): boolean => String(type).trim().toLowerCase() === 'invoke';
 
-/** True if each process's calls and returns alternate. They do not if two logs give their clients the same numbers. */
+/**
+ * Returns true if each process's invocations and completions alternate. They do not if two logs use
+ * the same process numbers for different clients.
+ */
 function takeTurns(events: readonly RawEvent[]): boolean {
   const isOpen = new Map<unknown, boolean>();
   return events.every((event) => {

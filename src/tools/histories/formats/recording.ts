@@ -1,4 +1,7 @@
-/** Measures a recording of a real database, in the way that `check` and _Check a history_ measure any history. */
+/**
+ * Computes the statistics of a recorded history of a real database, with the same code that the
+ * `check` command and the page _Check a history_ use.
+ */
 import type { Verdict, Lanes } from '../../../engine/internal.ts';
 import { judgeRecord } from './check.ts';
 import { lanesOfRecord } from './lanes.ts';
@@ -11,12 +14,18 @@ export interface RecordingFigures {
   readonly stale: number;
   readonly dirty: number;
   readonly lost: number;
-  /** The majority's. Null if there was no cut, or no write was confirmed after it. */
+  /**
+   * How long the majority side of the partition could not write. It is null if there was no
+   * partition, or if no write was confirmed after the partition began.
+   */
   readonly outageMs: number | null;
   readonly lanes: Lanes;
 }
 
-/** Throws unless the text is one timed history of a set, with a final read. */
+/**
+ * Checks a recording and returns its verdict and statistics. Throws unless `text` is exactly one
+ * history of a set, with times and a final read.
+ */
 export function figuresOfRecording(text: string): RecordingFigures {
   const reader = new RecordReader({ name: 'recording', format: 'jsonl', model: null });
   const [record, ...others] = [...reader.push(text), ...reader.end()];
@@ -44,7 +53,7 @@ interface RecordedLine {
 
 const NANOS_PER_MS = 1e6;
 
-/** What a recording's clients waited for. */
+/** Measures how long a recording's clients had to wait, before and during the network partition. */
 export function waitsOfRecording(text: string) {
   const lines = text
     .trim()
@@ -69,11 +78,17 @@ export function waitsOfRecording(text: string) {
   const isMajorityRead = ({ side, f }: RecordedLine) => side === 'majority' && f === 'read';
   const [first, second] = requests.filter(isMajorityRead);
   return {
-    /** Before the cut. */
+    /** The median latencies before the partition. */
     medianMs: { reads: medianMs('read'), writes: medianMs('add') },
-    /** From the cut until the minority first refused, and did not just time out. */
+    /**
+     * The time from the start of the partition until the minority side first returned an error
+     * other than a timeout.
+     */
     refusalMs: refusal ? (refusal.time - cut) / NANOS_PER_MS : null,
-    /** The majority's reads are evenly spaced, so their failures give a time. */
+    /**
+     * How long the majority side's reads failed. They are sent at a fixed interval, so this is the
+     * number of failures times that interval.
+     */
     failedReadsMs:
       (failures.filter(isMajorityRead).length * (second!.from - first!.from)) / NANOS_PER_MS,
   };

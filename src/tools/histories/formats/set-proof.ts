@@ -1,6 +1,10 @@
 /**
- * Proves a violation in a set by the few elements that clash. A read depends on every addition that it shows, so a proof
- * over whole reads lists them all. If a set is linearizable, so is its restriction to any of its elements.
+ * Finds a short proof that a set's history is not linearizable.
+ *
+ * A read of a set depends on every addition that it returns, so a proof over whole reads would list
+ * all those additions. But if a set's history is linearizable, so is its restriction to any subset
+ * of the elements. So this module removes elements for as long as the violation remains, and
+ * explains the violation on the few that are left.
  */
 import { judgeLinearizable, operationsOf } from '../../../engine/internal.ts';
 import type { JudgeOptions, RecordedEvent, RecordedHistory } from '../../../engine/internal.ts';
@@ -14,7 +18,7 @@ const elementsOf = ({ f, value }: RecordedEvent): readonly unknown[] =>
 
 interface Restriction {
   readonly history: RecordedHistory;
-  /** Each event's position in the whole history. */
+  /** The position of each event in the unrestricted history. */
   readonly positions: readonly number[];
 }
 
@@ -24,14 +28,14 @@ function restricted(
 ): Restriction {
   const names = new Set(elements.map(nameOf));
   const only = (list: unknown): unknown =>
-    Array.isArray(list) ? list.filter((one) => names.has(nameOf(one))) : list;
+    Array.isArray(list) ? list.filter((element) => names.has(nameOf(element))) : list;
   const isKeptByProcess = new Map<RecordedEvent['process'], boolean>();
   const retained = [...history.events.entries()].filter(([, { process, type, f, value }]) => {
     if (type === 'invoke') isKeptByProcess.set(process, f === 'read' || names.has(nameOf(value)));
     return isKeptByProcess.get(process);
   });
-  const events = retained.map(([, one]) =>
-    one.f === 'read' ? { ...one, value: only(one.value) } : one,
+  const events = retained.map(([, event]) =>
+    event.f === 'read' ? { ...event, value: only(event.value) } : event,
   );
   return {
     history: { ...history, init: only(history.init), events },
@@ -39,14 +43,20 @@ function restricted(
   };
 }
 
-/** A search for a shorter proof must not cost more than the verdict did. */
+/**
+ * The limits on each check and on the number of checks, so that shortening the proof does not take
+ * longer than finding the verdict.
+ */
 const STEPS_PER_TRY = 200_000;
 const MOST_TRIES = 120;
 
-/** Drops elements by halves, for as long as the violation remains. */
-function clashOf(whole: Restriction) {
+/**
+ * Returns the history restricted to a small set of elements on which it still has a violation. It
+ * tries to remove chunks of elements, and halves the chunk size after each pass.
+ */
+function shrinkToConflictingElements(whole: Restriction) {
   const all = whole.history.events.flatMap(elementsOf);
-  let elements = [...new Map(all.map((one) => [nameOf(one), one])).values()];
+  let elements = [...new Map(all.map((element) => [nameOf(element), element])).values()];
   let part = whole;
   let tries = 0;
   for (
@@ -70,7 +80,10 @@ function clashOf(whole: Restriction) {
   return { ...part, elements };
 }
 
-/** Null if no shorter proof was found. */
+/**
+ * Explains a violation in a set's history with as few elements as possible. Returns null if no such
+ * proof is found.
+ */
 export function setProof(
   history: RecordedHistory,
   firstBad: number,
@@ -78,7 +91,7 @@ export function setProof(
 ): Explanation | null {
   if (!Array.isArray(history.init)) return null;
   const events = history.events.slice(0, firstBad + 1);
-  const clash = clashOf({ history: { ...history, events }, positions: [...events.keys()] });
+  const clash = shrinkToConflictingElements({ history: { ...history, events }, positions: [...events.keys()] });
   const { witness } = judgeLinearizable(clash.history, {
     maxSteps: options.maxSteps ?? 4 * STEPS_PER_TRY,
   });
@@ -92,7 +105,8 @@ export function setProof(
     operations: proof.operations.map(({ at }) =>
       describe(indexByCall.get(clash.positions[at!.call]!)!),
     ),
-    // They would be answers of the restricted set.
+    // Omit the valid results, because they would be those of the restricted set and not of the real
+    // one.
     validResults: [],
     elements: clash.elements,
   };

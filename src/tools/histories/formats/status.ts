@@ -39,10 +39,16 @@ export function isNotFoundError(error: unknown): boolean {
   return first === MAELSTROM_NO_KEY || (typeof first === 'string' && statusOf(first) === 'absent');
 }
 
-/** A driver that times out while it connects, or looks for a server, has sent nothing. `<monitor>` is MongoDB's search. */
+/**
+ * Matches timeouts that happen before the request is sent, while a driver connects or selects a
+ * server. `<monitor>` appears in MongoDB's server selection errors.
+ */
 const BEFORE_SENDING = /connect['\s_-]{0,2}time|server[\s_-]?selection|<monitor>/i;
 
-/** True if an error, of any shape, mentions an unknown outcome, or a time-out after the request may have been sent. */
+/**
+ * Returns true if an error means that the operation may still have taken effect: it mentions an
+ * unknown outcome, or a timeout after the request may have been sent. The error can have any shape.
+ */
 export function isIndefinite(error: unknown): boolean {
   const text = JSON.stringify(error) ?? '';
   return /time[d\s_-]{0,2}out|deadline|indeterminate/i.test(text) && !BEFORE_SENDING.test(text);

@@ -1,4 +1,7 @@
-/** Reads a file in the notation of textbooks, and judges it by the same ladder as the whiteboard does. */
+/**
+ * Parses a history in textbook notation, such as `P1: W(x)1`, and checks it with the same checkers
+ * as the whiteboard.
+ */
 import { firstUnder, operationsOf } from '../../../engine/internal.ts';
 import { explainCausal } from '../../../formats/history/explain.ts';
 import { withExample } from '../../model/textbook/examples.ts';
@@ -11,7 +14,7 @@ import { RecordError } from './problem.ts';
 import { broken } from './record.ts';
 import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
 
-/** Gives every key the initial value that the user chose. */
+/** Returns the history with the initial values that the user chose. */
 function startingFrom(history: TextbookHistory, init: unknown): TextbookHistory {
   const initial = keysOf(history).flatMap((key): [string, string][] => {
     const value = firstUnder(init, key);
@@ -28,7 +31,10 @@ export class TextbookLines implements HistoryParser {
     this.options = options;
   }
 
-  /** One character beyond the limit is kept, so that the parser refuses the text. */
+  /**
+   * Buffers the text. It keeps one character beyond the length limit, so that the parser later
+   * rejects an oversized text.
+   */
   push(text: string): ReadRecord[] {
     this.text = (this.text + text).slice(0, TEXTBOOK_LIMITS.characters + 1);
     return [];
@@ -73,7 +79,7 @@ export class TextbookLines implements HistoryParser {
 
 const REASONS = { untimed: 'order-only', repeated: 'undecided', budget: 'budget' } as const;
 
-/** Without `weakerModel`, the history is judged for linearizability. */
+/** Checks a textbook history for `weakerModel`, or for linearizability if that is undefined. */
 export function judgeByLadder(
   { id, line, history }: ReadRecord & { readonly kind: 'history' },
   typed: TextbookHistory,

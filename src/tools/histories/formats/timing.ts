@@ -1,10 +1,16 @@
-/** Reads what lanes need and the checker does not: when and where each event happened, and the nemesis's faults. */
+/**
+ * Extracts the data for a history's timeline chart: when and on which node each event happened, and
+ * when each fault was active.
+ */
 import type { EventStamp, FaultSpan, HistoryTiming } from '../../../engine/internal.ts';
 import { inputExcerpt } from './problem.ts';
 import type { RawEvent } from './raw-event.ts';
 
 export interface FileStamp extends EventStamp {
-  /** The time as the file has it. `time` has turned a date into nanoseconds, and has rounded a long number. */
+  /**
+   * The time exactly as it is written in the file. In `time`, a date has been converted to
+   * nanoseconds, and a very large number has been rounded.
+   */
   readonly writtenTime: string | number | null;
 }
 
@@ -12,11 +18,18 @@ export interface FileTiming extends HistoryTiming {
   readonly stamps: readonly (FileStamp | null)[];
 }
 
-/** As ISO 8601 and the usual loggers write it. Go puts the zone's name after its offset. */
+/**
+ * Matches a date and time as ISO 8601 and common loggers write it. The time zone's name may follow
+ * the offset, as in Go.
+ */
 const CLOCK_TIME =
   /^(?:(\d{4}[-/]\d\d[-/]\d\d)[T ])?(\d\d:\d\d:\d\d)(?:[.,](\d+))? ?(?:Z|UTC|GMT|([+-]\d\d):?(\d\d)?(?: [A-Z]+)?)?$/;
 
-/** The parsers keep an integer beyond 2^53, such as nanoseconds since 1970, as text. A date becomes nanoseconds too. */
+/**
+ * Parses a time that is given as text, and returns NaN if it is invalid. The text is either a date,
+ * which is converted to nanoseconds, or a number. The parsers keep integers beyond 2^53, such as
+ * nanoseconds since 1970, as text.
+ */
 export function timeInText(text: string): number {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
   const [, date = '1970-01-01', clock, fraction = '0', hours = '+00', minutes = '00'] =
@@ -26,7 +39,7 @@ export function timeInText(text: string): number {
   return ms * 1e6 + Number(`0.${fraction}`) * 1e9;
 }
 
-/** True for a time without a date, which starts again at midnight. */
+/** Returns true if the event's time has no date, so that it wraps around at midnight. */
 export function isTimeOfDay({ otherFields }: RawEvent): boolean {
   const time = otherFields?.['time'];
   return typeof time === 'string' && /^\d\d:/.test(time);
@@ -49,17 +62,24 @@ export function stampOf(raw: RawEvent): FileStamp {
   return { time, writtenTime, side: nameOf(side), node: nameOf(node), hasError };
 }
 
-/** Jepsen's faults that are not named `start-X` and `stop-X`, with the operations that end them. */
+/** Maps each Jepsen fault whose name is not `start-X` to the operations that end the fault. */
 const ENDED_BY: ReadonlyMap<string, readonly string[]> = new Map([
   ['kill', ['start', 'restart']],
   ['pause', ['resume']],
   ['partition', ['stop-partition']],
 ]);
 
+/**
+ * Collects the events of the nemesis, Jepsen's fault injector, and turns them into the time spans
+ * during which faults were active.
+ */
 export class Nemesis {
   private readonly faults: { from: number; to: number }[] = [];
   private readonly open = new Map<string, { from: number; to: number }>();
-  /** The operation whose second event is still to come. Jepsen writes one before it acts, and one after. */
+  /**
+   * The nemesis operation whose second event has not been seen yet. Jepsen logs one event before
+   * the nemesis acts, and another afterwards.
+   */
   private acting: string | null = null;
   private justBegun: { from: number; to: number } | null = null;
   private hasKilled = false;
@@ -75,7 +95,8 @@ export class Nemesis {
     const isSecond = this.acting === f;
     this.acting = isSecond ? null : f;
     if (isSecond) {
-      // A fault that is started again while it is in place keeps its beginning.
+      // The second event marks when a new fault took effect. If the fault was already active,
+      // `justBegun` is null, and its start time stays unchanged.
       if (this.justBegun) this.justBegun.from = time;
       return;
     }
@@ -86,7 +107,7 @@ export class Nemesis {
       this.open.delete(name);
     }
     this.hasKilled ||= f === 'kill';
-    // After a `kill`, `start` restarts the servers.
+    // `start` normally begins a fault, but after a `kill` it restarts the servers instead.
     const begins = f === 'start' ? !this.hasKilled : f.startsWith('start-') || ENDED_BY.has(f);
     if (!begins || this.open.has(f)) return;
     this.justBegun = { from: time, to: Infinity };

@@ -1,4 +1,7 @@
-/** Transactional histories: the reads and writes of each session's transactions, in session order. */
+/**
+ * Validates a transactional history that is given as sessions. Each session lists its transactions
+ * in order, and each transaction lists its reads and writes.
+ */
 import { wrongType } from './problem.ts';
 
 type TransactionStep = readonly [f: 'w' | 'r', key: string | number, value: string | number | null];

@@ -1,4 +1,7 @@
-/** Writes a checked history, or its proof, in the notation of textbooks, so that the whiteboard can open it. */
+/**
+ * Converts a checked history, or the proof of its violation, to textbook notation, so that the user
+ * can open it on the whiteboard.
+ */
 import { sort } from 'd3-array';
 import { firstUnder } from '../../../engine/internal.ts';
 import type { ExplainedRecordOperation } from '../../../formats/history/explain.ts';
@@ -13,14 +16,18 @@ const COLUMNS_PER_EVENT = 2;
 const valueText = (value: unknown): string | null =>
   value === null || typeof value === 'string' ? value : JSON.stringify(value);
 
-/** In the notation, a name starts with a letter. */
+/** Adds `prefix` to a name that does not start with a letter, as textbook notation requires. */
 const nameText = (name: number | string, prefix: string): string =>
   /^\p{L}/u.test(String(name)) ? String(name) : `${prefix}${name}`;
 
 const isExpressible = ({ f, type, at }: ExplainedRecordOperation): boolean =>
   at !== null && ((f === 'read' && type === 'ok') || (f === 'write' && type !== 'fail'));
 
-/** Null if the notation cannot express the proof, for example because it has a compare-and-set. */
+/**
+ * Returns a textbook history's own text, or else the proof of a history's violation in textbook
+ * notation. Returns null if the notation cannot express the proof, for example because it has a
+ * compare-and-set.
+ */
 export function typedTextOf(judged: JudgedRecord): string | null {
   if (judged.kind !== 'history') return null;
   if (judged.textbook) return judged.textbook.text;
@@ -47,7 +54,8 @@ export function typedTextOf(judged: JudgedRecord): string | null {
   });
   const processes = [...new Set(operations.map(({ process }) => process))];
   const text = printTextbookHistory({ processes, operations, initial, isTimed: true });
-  // Names and values can change their meaning in the notation, so the text counts only if it still proves the violation.
+  // Parse and check the text again, and use it only if it still shows the violation. Names and
+  // values can change their meaning in the notation.
   const reread = parseTextbookHistory(text);
   const rung = reread.ok && ladderOfTextbook(reread.value).linearizable;
   return rung && rung.verdict === 'violated' && !rung.isUnwritten ? text : null;

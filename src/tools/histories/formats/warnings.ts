@@ -1,4 +1,7 @@
-/** Warnings about what a history check ignored or assumed. Their text is in i18n/. */
+/**
+ * Defines the warnings about what a history check ignored or assumed. `../problem-text.ts` turns
+ * them into sentences.
+ */
 
 export type RecordWarningKind =
   | 'unread-field'
@@ -28,7 +31,7 @@ export type RecordWarningKind =
 
 export interface RecordWarning {
   readonly kind: RecordWarningKind;
-  /** Line of the first occurrence, or null if the warning applies to the whole history. */
+  /** The line of the first occurrence, or null if the warning applies to the whole history. */
   readonly line: number | null;
   readonly eventIndex: number | null;
   readonly parameters: Readonly<Record<string, string | number>>;
@@ -40,8 +43,11 @@ export const warning = (
   line: number | null = null,
 ): RecordWarning => ({ kind, line, eventIndex: null, parameters });
 
-/** Maximum warnings per kind, since every line of a file could have a different error text. */
-const MOST_WARNINGS = 10;
+/**
+ * The maximum number of warnings of each kind. A limit is needed because every line of a file could
+ * have a different error text.
+ */
+const MAX_WARNINGS_PER_KIND = 10;
 
 export class Warnings {
   readonly all: RecordWarning[] = [];
@@ -51,28 +57,36 @@ export class Warnings {
   add(kind: RecordWarningKind, line: number | null, parameters: RecordWarning['parameters'] = {}) {
     const subjects = this.subjects.get(kind) ?? new Set();
     const [subject = ''] = Object.values(parameters);
-    // Every unread field is kept, since the user may declare the first ones harmless.
-    const isFull = subjects.size === MOST_WARNINGS && kind !== 'unread-field';
+    // Do not limit the warnings about unknown fields here. The user may choose to ignore the first
+    // few fields, and the rest must still prevent a pass.
+    const isFull = subjects.size === MAX_WARNINGS_PER_KIND && kind !== 'unread-field';
     if (subjects.has(subject) || isFull) return;
     this.subjects.set(kind, subjects.add(subject));
     this.all.push(warning(kind, parameters, line));
   }
 }
 
-/** The field that the check did not read, if that is what the warning says. */
+/**
+ * Returns the name of the ignored field that a warning is about, or null for other kinds of
+ * warning.
+ */
 export function unreadFieldOf({ kind, parameters }: RecordWarning): string | null {
   if (kind === 'unread-field') return String(parameters['field']);
   return kind === 'unread-value' || kind === 'other-value' ? 'value' : null;
 }
 
+/**
+ * Removes the warnings about fields that the user chose to ignore, and limits the remaining
+ * warnings about unknown fields.
+ */
 export function withoutIgnored(
   warnings: readonly RecordWarning[],
   ignoredFields: readonly string[] = [],
 ): readonly RecordWarning[] {
   let fieldCount = 0;
-  return warnings.filter((one) => {
-    const field = unreadFieldOf(one);
+  return warnings.filter((entry) => {
+    const field = unreadFieldOf(entry);
     if (field !== null && ignoredFields.includes(field)) return false;
-    return one.kind !== 'unread-field' || fieldCount++ < MOST_WARNINGS;
+    return entry.kind !== 'unread-field' || fieldCount++ < MAX_WARNINGS_PER_KIND;
   });
 }
