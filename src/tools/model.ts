@@ -1,4 +1,7 @@
-/** What the tools offer to their own views, to the commands and to other products. None of it needs React. */
+/**
+ * The public exports of the tools, for their own views, for the command line and for the other
+ * products. None of them depends on React.
+ */
 export { savedDrafts } from './code/protocol-draft.ts';
 export type { CauseMessage, CauseStep } from './model/challenge/cause/types.ts';
 export { CHALLENGES, type ChallengeId } from './model/challenge/challenges.ts';

@@ -4,7 +4,10 @@ import { measureExperiment } from './laboratory/task.ts';
 import { createIncidentReporter } from './test-layout/open-run/incident-task.ts';
 import type { LiveIncidentInput } from './test-layout/open-run/incident-task.ts';
 
-/** The tools' tasks, for one worker. `liveIncident` resumes that worker's last simulation. */
+/**
+ * Creates the table of the tools' background tasks. Each worker needs its own table, because
+ * `liveIncident` resumes that worker's previous simulation.
+ */
 export function createToolTasks() {
   const reportIncident = createIncidentReporter();
   return {

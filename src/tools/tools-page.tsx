@@ -4,7 +4,7 @@ import { DescribedLink } from '../ui/navigation/destination-links.tsx';
 import { ManualLink } from '../ui/navigation/manual-link.tsx';
 import { pagesUnder, panelTitle } from '../ui/kit/registry.ts';
 
-/** Lists the tools where the header has no space for their menu. */
+/** The page that lists the tools. It is used when the header is too narrow for the Tools menu. */
 export function ToolsPage() {
   const title = panelTitle('tools', useShell().language);
   return (

@@ -60,7 +60,11 @@ export function Results({
     >
       <div className="panel-views homework-filters">
         {filters.map((option) => (
-          <ToggleButton key={option} aria-pressed={option === filter} onClick={() => setFilter(option)}>
+          <ToggleButton
+            key={option}
+            aria-pressed={option === filter}
+            onClick={() => setFilter(option)}
+          >
             {filterNames[option]} <b>{count(rows.filter(passes(option)).length)}</b>
           </ToggleButton>
         ))}

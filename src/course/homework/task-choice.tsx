@@ -25,7 +25,11 @@ export function TaskChoice(props: TextProps) {
     <>
       <div className="panel-views">
         {SOURCES.map((option) => (
-          <ToggleButton key={option} aria-pressed={option === source} onClick={() => setSource(option)}>
+          <ToggleButton
+            key={option}
+            aria-pressed={option === source}
+            onClick={() => setSource(option)}
+          >
             {props.text.task[option]}
           </ToggleButton>
         ))}

@@ -21,7 +21,10 @@ export function describeTask({ text, lessonText, puzzleText }: TextProps, task: 
   const lesson = lessonOf(task);
   const { caption, exercise } = lesson.steps[task.step]!;
   const goal = exercise!.goal
-    .map((condition) => `${readingName(lessonText, condition[0])}: ${wantedText(lessonText, condition)}`)
+    .map(
+      (condition) =>
+        `${readingName(lessonText, condition[0])}: ${wantedText(lessonText, condition)}`,
+    )
     .join(' · ');
   const instruction = lessonTextOf(lessonText, lesson, caption);
   // Use the goal as the title if the caption has placeholders, because those are filled in only

@@ -34,7 +34,10 @@ interface UnreadableLike {
   readonly problem: RecordProblemLike;
 }
 
-/** A history without an id is named by its file and line. Its problem says the line already. */
+/**
+ * Returns the display name of a history that could not be parsed. A history without an id is named
+ * `file:line`. The line is removed here, because the error message already gives it.
+ */
 export const unreadableName = ({ id, problem }: UnreadableLike): string =>
   id.replace(new RegExp(`:${problem.line}$`), '');
 
@@ -52,7 +55,10 @@ export function recordWarningText(words: RecordMessages, warning: RecordWarningL
   return line === null ? sentence : `${whereText(words, line, eventIndex)}: ${sentence}`;
 }
 
-/** Notes shown after a check's result: its counts, any weaker model that the history satisfies, and all warnings. */
+/**
+ * Returns the notes to show after a check's result: the anomaly counts, any weaker model that the
+ * history satisfies, and all warnings.
+ */
 export function noteSentences(
   words: RecordMessages,
   judged: {
@@ -77,7 +83,10 @@ export function noteSentences(
   ];
 }
 
-/** That no read was stale is said only together with the other two counts: alone, it adds nothing to a verdict. */
+/**
+ * Describes the anomaly counts. A count of zero stale reads is reported only together with the
+ * other two counts, because alone it adds nothing to the verdict.
+ */
 function countSentences(words: RecordMessages, { stale, dirty, lost }: AnomalyCounts): string[] {
   if (stale === undefined) return [];
   if (dirty === undefined || lost === undefined)

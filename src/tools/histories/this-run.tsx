@@ -4,6 +4,7 @@ import { useApp, useShell } from '../../ui/kit/context.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useHistoryCheck } from './use-history-check.ts';
 
+/** Offers to check the history of the simulation that is currently open, instead of a file. */
 export function ThisRun() {
   const { app } = useShell();
   const { historyCheck, text } = useHistoryCheck();

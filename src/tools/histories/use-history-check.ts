@@ -8,7 +8,10 @@ export interface HistoryCheckContextValue extends CheckerText {
   readonly historyCheck: HistoryCheck;
 }
 
-/** The check of the user's file, with the sentences that show it. */
+/**
+ * Returns the controller that checks the user's history file, together with the text catalogues for
+ * displaying its results.
+ */
 export function useHistoryCheck(): HistoryCheckContextValue {
   const { app } = useShell();
   return { ...useCheckerText(), historyCheck: historyCheckOf(app) };

@@ -2,7 +2,10 @@ import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import { isFocusLost } from '../../ui/kit/focus.ts';
 
-/** Focuses the element if `wanted` is true and no other element has the focus. */
+/**
+ * Returns a ref whose element takes the focus, if `wanted` is true and the focus has been lost,
+ * such as when the focused control was removed.
+ */
 export function useLostFocus<Place extends HTMLElement>(wanted = true): RefObject<Place | null> {
   const place = useRef<Place>(null);
   useEffect(() => {

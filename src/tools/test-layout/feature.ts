@@ -3,7 +3,11 @@ import { incident } from './open-run/incident-tab/tab.ts';
 
 const title = { en: 'Test a layout', 'hi-Latn': 'Layout test kijiye', hi: 'Layout टेस्ट कीजिए' };
 
-/** One page with two inputs, each with a released address: a table of round trips, and the open run. */
+/**
+ * The page "Test a layout". It is registered twice, once for each of its inputs: a table of
+ * round-trip times, and the run that is open on the map. Both addresses have been published, so
+ * they must not change.
+ */
 export const feature: Feature = {
   pages: [
     {

@@ -1,4 +1,7 @@
-/** The frame of Test a layout. Its input is a table of round trips, the open run, or a file of either. */
+/**
+ * The shared frame of the page "Test a layout". Its tabs choose the input: a table of round-trip
+ * times, the run that is open on the map, or a file with either.
+ */
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { textOfFile } from '../../app/persistence/documents.ts';
@@ -18,12 +21,16 @@ async function openFile(app: App, file: File): Promise<void> {
     return void workForm.openInvalidFile?.(app, text);
   const { run } = app.store.getState();
   await app.actions.openTextFile(file);
-  // A file that was refused leaves the run as it was, and a notice says why.
+  // Switch to the open run's tab only if the file was accepted. Otherwise the run is unchanged, and
+  // a notice explains why.
   if (app.store.getState().run !== run) app.actions.openPanel('operate');
 }
 
-/** How far the page was scrolled when it was left for the map. */
-const leftAt: number[] = [];
+/**
+ * The page's scroll position when the user left it for the map. The array has at most one entry,
+ * which is removed when the position is restored.
+ */
+const savedScrollTop: number[] = [];
 const scroller = () => document.querySelector('main.page')!;
 
 export function LayoutPage({ children }: { readonly children: ReactNode }) {
@@ -32,7 +39,7 @@ export function LayoutPage({ children }: { readonly children: ReactNode }) {
   const text = usePanelChunk(loadPanels)?.tested;
   useEffect(() => endDetour(app), [app]);
   useEffect(() => {
-    if (text && leftAt.length > 0) scroller().scrollTop = leftAt.pop()!;
+    if (text && savedScrollTop.length > 0) scroller().scrollTop = savedScrollTop.pop()!;
   }, [text]);
   const inputs = text && (
     <div className="page-tabs layout-inputs">
@@ -66,10 +73,13 @@ export function LayoutPage({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Leaves a banner on the map that leads back to the page. */
+/**
+ * Prepares to leave the page for the map. It saves the scroll position, and shows a banner that
+ * leads back to the page.
+ */
 export function leaveLayoutPage(app: App, message?: string): void {
   const { page } = app.store.getState();
-  leftAt[0] = scroller().scrollTop;
+  savedScrollTop[0] = scroller().scrollTop;
   app.actions.dismissNotice();
   startDetour(app, function ReturnBanner() {
     const text = usePanelChunk(loadPanels)?.tested;

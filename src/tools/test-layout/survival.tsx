@@ -1,4 +1,7 @@
-/** The first screen of Test a layout: a headline, the smallest change, and what the layout survives. */
+/**
+ * The main result on the page "Test a layout": a headline, the smallest change that would improve
+ * the layout, and a table of the failures that it survives.
+ */
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { SECOND } from '../../engine/internal.ts';
@@ -18,13 +21,16 @@ import './survival.css';
 
 interface SurvivalProps {
   readonly label: string;
-  /** Until there is a verdict, only the rows that are measured so far. */
+  /**
+   * The result to show. Until there is a verdict, it has only the table rows that have been
+   * measured so far.
+   */
   readonly summary: Partial<SurvivalSummary> & Pick<SurvivalSummary, 'wording' | 'goal' | 'table'>;
   readonly progress: Progress;
   readonly canPrint: boolean;
   readonly onGoal: (goal: FailureFamily) => void;
   readonly onApply: (() => void) | null;
-  /** Called before a worst case opens on the map. */
+  /** Called before the run of a worst case is opened on the map. */
   readonly onWatch?: (run: Run) => void;
 }
 
@@ -81,9 +87,9 @@ function BySite({ head, rows }: SiteTable) {
     <table className="survival-sites">
       <thead>
         <tr>
-          {head.map((one) => (
-            <th key={one} scope="col">
-              {one}
+          {head.map((heading) => (
+            <th key={heading} scope="col">
+              {heading}
             </th>
           ))}
         </tr>
@@ -106,16 +112,17 @@ function BySite({ head, rows }: SiteTable) {
 
 function Row({ summary, family, onWatch }: SurvivalProps & { readonly family: FailureFamily }) {
   const { text } = summary.wording;
-  const row = summary.table.find((one) => one.family === family);
+  const row = summary.table.find((candidate) => candidate.family === family);
   const worded = row && rowText(summary.wording, row);
   const { app } = useShell();
   const { actions } = app;
-  const watch = (one: FailureOutcome): void => {
-    onWatch?.(one.replay.run);
-    leaveLayoutPage(app, caseText(summary.wording, one));
-    actions.openRun(one.replay.run, Math.max(0, one.replay.at - SECOND));
+  const watch = (outcome: FailureOutcome): void => {
+    onWatch?.(outcome.replay.run);
+    leaveLayoutPage(app, caseText(summary.wording, outcome));
+    actions.openRun(outcome.replay.run, Math.max(0, outcome.replay.at - SECOND));
     actions.openPanel(null);
-    // The automatic pace would slow down for each of the probes' writes.
+    // Play at a fixed speed. The automatic speed would slow down for every write that the test's
+    // probe clients make.
     actions.setSpeed(1);
     actions.play(true);
   };
@@ -145,10 +152,16 @@ function Row({ summary, family, onWatch }: SurvivalProps & { readonly family: Fa
   );
 }
 
-/** The folds that are open, so that they still are after a visit to the map. */
+/**
+ * The titles of the expanded sections. They are stored here, so that the sections are still
+ * expanded when the user returns from the map.
+ */
 const opened = new Set<string>();
 
-/** Renders its children only while it is open, since some of them start runs. */
+/**
+ * A collapsible section. It renders its children only while it is expanded, because some of them
+ * start simulations.
+ */
 export function Fold(props: {
   readonly title: string;
   readonly onOpen?: (isOpen: true) => void;

@@ -1,3 +1,11 @@
+/**
+ * React hooks that run simulations in workers and cache their results.
+ *
+ * A view passes a `measure` function, which requests task results through `need` and computes a
+ * value from those that are available. The hook runs the next batch of missing tasks, and calls
+ * `measure` again as results arrive, until nothing is missing.
+ */
+
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -6,8 +14,9 @@ import type { Need } from '../model.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 /**
- * Results outlive their view, so that they are still there after a visit to the map. Measurements that are shown
- * together each need their own cache, or one could evict the other's results.
+ * Creates a cache of task results. It outlives the view, so that the results are still there when
+ * the user returns from the map. Measurements that are shown together need separate caches, or they
+ * could evict each other's results.
  */
 export const createCache = (remembered?: number) =>
   createStore(() => ({
@@ -18,13 +27,17 @@ export const createCache = (remembered?: number) =>
 
 type Cache = ReturnType<typeof createCache>;
 
-/** What is known so far. It runs nothing. */
+/** Evaluates `measure` with the results that are already cached, without starting any task. */
 export function useCached<Value>(cache: Cache, measure: (need: Need) => Value) {
   const state = useStore(cache);
   return useMemo(() => state.evaluate(measure), [state, measure]);
 }
 
-/** While mounted, runs what `measure` needs, and returns its value so far. A stop lasts until it needs other runs. */
+/**
+ * While mounted, runs the tasks that `measure` needs, and returns its value so far with the
+ * progress. If the user stops the work, it stays stopped until they resume it or `measure` needs
+ * different tasks.
+ */
 export function useMeasurement<Value>(cache: Cache, measure: (need: Need) => Value) {
   const [runner] = useState(() => createTaskRunner({ keepAlive: true }));
   const { stoppedBatch, hasFailed } = useStore(cache);

@@ -100,7 +100,8 @@ export function delimitedText(
       strayLine: rows.find((row) => row.hasStrayQuote)?.line ?? null,
     };
   });
-  const isStray = (candidate: (typeof candidates)[number]): number => Number(candidate.strayLine !== null);
+  const isStray = (candidate: (typeof candidates)[number]): number =>
+    Number(candidate.strayLine !== null);
   return candidates.sort(
     (a, b) => b.isolates - a.isolates || b.evenness - a.evenness || isStray(a) - isStray(b),
   )[0]!;

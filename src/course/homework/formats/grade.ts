@@ -128,7 +128,8 @@ function gradeWith(test: TestCode, { task, answer }: GradeInput): Grade {
  * Strips comments, whitespace and semicolons, so that code that differs only in these compares as
  * equal.
  */
-const normalizeCode = (source: string): string => source.replace(/\/\/.*|\/\*[^]*?(\*\/|$)|[\s;]+/g, '');
+const normalizeCode = (source: string): string =>
+  source.replace(/\/\/.*|\/\*[^]*?(\*\/|$)|[\s;]+/g, '');
 
 function gradeCode(task: ChallengeInput, link: LinkContent, test: TestCode): Grade {
   const { challenge, custom } = task;

@@ -103,8 +103,10 @@ export function nameColumnsOf(header: readonly string[], linkColumn: number): Na
     return at === linkColumn || ABOUT_A_QUESTION.test(cell) ? [] : { at, heading };
   });
   type Columns = typeof all;
-  const having = (word: RegExp, among: Columns) => among.filter((column) => word.test(column.heading));
-  const lacking = (word: RegExp, among: Columns) => among.filter((column) => !word.test(column.heading));
+  const having = (word: RegExp, among: Columns) =>
+    among.filter((column) => word.test(column.heading));
+  const lacking = (word: RegExp, among: Columns) =>
+    among.filter((column) => !word.test(column.heading));
   const isNeutral = (text: string) => !/\p{L}/u.test(text.replace(NEUTRAL, ''));
   const isPlain = ({ heading }: Columns[number]) => isNeutral(heading);
   const isOwn = ({ heading }: Columns[number]) => {

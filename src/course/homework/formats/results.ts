@@ -59,7 +59,9 @@ export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): Gra
  * occurs, because it is possible only for a task with a reduced test.
  */
 export const verdictsFor = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
-  VERDICTS.filter((candidate) => candidate !== 'undecided' || rows.some(({ verdict }) => verdict === candidate));
+  VERDICTS.filter(
+    (candidate) => candidate !== 'undecided' || rows.some(({ verdict }) => verdict === candidate),
+  );
 
 /**
  * Returns sentences that explain how the class list was parsed: which line is its header, which

@@ -6,11 +6,10 @@ import type { Micros, Scenario, Diagram, DiagramMessage } from '../../../engine/
 import type { CauseStep, FailingRun } from '../../model.ts';
 import { lostIn } from './layout.ts';
 
-/**
- * How much time the diagram shows before and after the step. The time after it is long enough for
- * the step's messages to arrive.
- */
-const [BEFORE, AFTER]: [Micros, Micros] = [320_000, 80_000];
+/** How much time the diagram shows before the step. */
+const BEFORE: Micros = 320_000;
+/** How much time the diagram shows after the step, which is enough for its messages to arrive. */
+const AFTER: Micros = 80_000;
 export const SPAN = BEFORE + AFTER;
 
 const hostsOf = ({ run }: FailingRun): string[] =>

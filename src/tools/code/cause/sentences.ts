@@ -48,7 +48,8 @@ const askedText = ({ text, words, failing }: Telling, request: OperationRecord):
  * Rewrites a serialised Set of simple values, `{"new Set":[1,2]}`, in the readable form `Set
  * {1,2}`.
  */
-const formatSets = (json: string): string => json.replaceAll(/\{"new Set":\[([^[\]]*)]}/g, 'Set {$1}');
+const formatSets = (json: string): string =>
+  json.replaceAll(/\{"new Set":\[([^[\]]*)]}/g, 'Set {$1}');
 
 function stateText({ cause }: CodeMessages, { declared, timers }: CauseStep): string {
   const pending =

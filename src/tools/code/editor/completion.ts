@@ -39,7 +39,10 @@ export function completeInterface({ members }: CodeMessages): CompletionSource {
       const body = isExported(option.label)
         ? 'return { role, term, votedFor, log, commitIndex };'
         : '';
-      return snippetCompletion(`${keywords}${option.label}${option.detail} {\n\t#{}${body}\n}`, option);
+      return snippetCompletion(
+        `${keywords}${option.label}${option.detail} {\n\t#{}${body}\n}`,
+        option,
+      );
     });
     return { from, options };
   };

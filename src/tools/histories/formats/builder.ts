@@ -322,7 +322,9 @@ export class HistoryBuilder {
     if (isSlight) return { orders, clients: clients(), warning: notice };
     const [concurrent, strict] = orders;
     const moved = new Map(concurrent.map((from, to) => [from, to]));
-    const others = [[...this.events.keys()], strict].map((positions) => positions.map((i) => moved.get(i)!));
+    const others = [[...this.events.keys()], strict].map((positions) =>
+      positions.map((i) => moved.get(i)!),
+    );
     const logs = times().includes(null) ? joinedLogs(this.events, indexes) : undefined;
     this.reorder(concurrent);
     this.warnings.all.push(notice);

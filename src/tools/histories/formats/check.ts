@@ -69,7 +69,8 @@ export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): Judg
   const record = { ...read, warnings: withoutIgnored(read.warnings, options.ignoredFields) };
   const found = judgeAsRead(record, options);
   if (found.kind !== 'history') return found;
-  const judged = found.judgement.verdict === 'ok' ? downgradeDoubtfulPass(record, found, options) : found;
+  const judged =
+    found.judgement.verdict === 'ok' ? downgradeDoubtfulPass(record, found, options) : found;
   const violationEvent = record.eventNumbers[judged.judgement.firstBad ?? -1] ?? null;
   return {
     ...judged,
@@ -118,9 +119,13 @@ function downgradeDoubtfulPass(
     const history = { ...(literal ?? record.history), init };
     return bareVerdict({ ...record, history, initialCandidates: [] }, options) === 'ok';
   });
-  const isExcused = judged.warnings.some((caveat) => mayHideViolation(caveat, record.declaresModel));
+  const isExcused = judged.warnings.some((caveat) =>
+    mayHideViolation(caveat, record.declaresModel),
+  );
   if (!isGuessed && !isExcused) return passed;
-  const unreadFields = [...new Set(judged.warnings.flatMap((caveat) => unreadFieldOf(caveat) ?? []))];
+  const unreadFields = [
+    ...new Set(judged.warnings.flatMap((caveat) => unreadFieldOf(caveat) ?? [])),
+  ];
   return { ...undecided, unknownBecause: isGuessed ? 'initial' : 'caveat', unreadFields };
 }
 

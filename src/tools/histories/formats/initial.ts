@@ -272,9 +272,11 @@ function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const begun = operations.filter(
     ({ f, type, call }) => f === 'transfer' && type !== 'fail' && call < at,
   );
-  const [over, doubtful] = [true, false].map((isOver) =>
-    begun.filter(({ end }) => end < read.call === isOver).map(({ asked }) => asked as Transfer),
-  ) as [Transfer[], Transfer[]];
+  const endedBeforeRead = ({ end }: (typeof begun)[number]): boolean => end < read.call;
+  const over = begun.filter(endedBeforeRead).map(({ asked }) => asked as Transfer);
+  const doubtful = begun
+    .filter((transfer) => !endedBeforeRead(transfer))
+    .map(({ asked }) => asked as Transfer);
   if (doubtful.length > MAX_OVERLAPPING_TRANSFERS) return [null];
   const seen = (which: number): readonly Transfer[] =>
     doubtful.filter((_, i) => (which & (1 << i)) !== 0);

@@ -57,7 +57,9 @@ function worstIn({ operations, marked }: Marks): Found | null {
   for (const read of reads) {
     const shown = new Set(membersOf(read));
     const isMissing = (value: unknown): boolean => !shown.has(value);
-    const earlier = reads.findLast((other) => other.end < read.call && membersOf(other).some(isMissing));
+    const earlier = reads.findLast(
+      (other) => other.end < read.call && membersOf(other).some(isMissing),
+    );
     const add = earlier && adds.find(({ asked }) => isMissing(asked) && !lacks(earlier, asked));
     if (add) return [add.asked, added(add), ['shows', earlier], ['lacks', read]];
   }

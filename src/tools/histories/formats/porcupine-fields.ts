@@ -160,8 +160,11 @@ function outcomeOf(
   reads: boolean,
   { line, warnings }: PorcupinePlace,
 ): Pick<PorcupineResponse, 'status' | 'alternativeStatus' | 'isUnread'> {
-  const status = CAUTION.find((candidate) => stated.some((field) => field.status === candidate)) ?? 'ok';
-  const unread = stated.filter((field) => field.status === null && (status === 'ok' || !field.isBoolean));
+  const status =
+    CAUTION.find((candidate) => stated.some((field) => field.status === candidate)) ?? 'ok';
+  const unread = stated.filter(
+    (field) => field.status === null && (status === 'ok' || !field.isBoolean),
+  );
   if (status === 'unknown' || unread.length === 0) return { status };
   for (const { text } of unread) warnings.add('unread-status', line, { status: text });
   const mayBeAnswered = status === 'ok' || (reads && status === 'absent');

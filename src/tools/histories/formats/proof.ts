@@ -55,7 +55,8 @@ export function explanationOf(
   const invented = history.model === 'set' && inventedElement(history, operations, firstBad);
   if (invented) return invented;
   const isLongSet =
-    history.model === 'set' && (witness?.operations.length ?? Infinity) > MAX_SHORT_PROOF_OPERATIONS;
+    history.model === 'set' &&
+    (witness?.operations.length ?? Infinity) > MAX_SHORT_PROOF_OPERATIONS;
   const short =
     isLongSet &&
     firstBad !== null &&

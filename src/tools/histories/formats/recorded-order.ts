@@ -57,7 +57,8 @@ export function backwardSteps(stamps: readonly (number | null)[]) {
     if (stamp === null) continue;
     if (stamp < latest && at < 0) at = position;
     largest = Math.max(largest, latest - stamp);
-    [earliest, latest] = [Math.min(earliest, stamp), Math.max(latest, stamp)];
+    earliest = Math.min(earliest, stamp);
+    latest = Math.max(latest, stamp);
   }
   return at < 0 ? null : { at, isSlight: largest <= SLIGHT * (latest - earliest) };
 }

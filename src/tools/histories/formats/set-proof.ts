@@ -91,7 +91,10 @@ export function setProof(
 ): Explanation | null {
   if (!Array.isArray(history.init)) return null;
   const events = history.events.slice(0, firstBad + 1);
-  const clash = shrinkToConflictingElements({ history: { ...history, events }, positions: [...events.keys()] });
+  const clash = shrinkToConflictingElements({
+    history: { ...history, events },
+    positions: [...events.keys()],
+  });
   const { witness } = judgeLinearizable(clash.history, {
     maxSteps: options.maxSteps ?? 4 * STEPS_PER_TRY,
   });

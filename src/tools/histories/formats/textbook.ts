@@ -1,6 +1,6 @@
 /**
- * Parses a history in textbook notation, such as `P1: W(x)1`, and checks it with the same checkers
- * as the whiteboard.
+ * Parses a history in textbook notation, such as `P1: W(x)a R(x)a`, and checks it with the same
+ * checkers as the whiteboard.
  */
 import { firstUnder, operationsOf } from '../../../engine/internal.ts';
 import { explainCausal } from '../../../formats/history/explain.ts';

@@ -15,11 +15,17 @@ interface JudgePorts {
   readonly wallMs: () => number;
 }
 
-const PIECE = 2 ** 20;
+const CHUNK_BYTES = 2 ** 20;
 const REPORT_EVERY_MS = 100;
-/** Maximum histories per message, so that the page can process a message between two frames. */
+/**
+ * The maximum number of histories per message, small enough for the page to process a message
+ * between two frames.
+ */
 const BATCH_SIZE = 100;
-/** Maximum histories listed for each check result (such as ok or violated); the rest are only counted. */
+/**
+ * The maximum number of histories that are listed for each verdict, such as ok or violated. The
+ * rest are only counted.
+ */
 const MAX_REPORTED = 1000;
 
 class ProgressReporter {
@@ -89,7 +95,8 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
         indexInFile: here,
         finding: recordVerdict(judged),
         judged,
-        // A file's first history is often its only one, which is shown at once.
+        // Build the timeline only for the requested history, or else for the file's first. The
+        // first is often the only one, and the page then shows it immediately.
         lanes: here === (onlyIndex ?? 0) ? lanesOfRecord(record, judged) : null,
         ...(here === (onlyIndex ?? 0) && { typedText: typedTextOf(judged) }),
         compatibleModels,
@@ -122,9 +129,9 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
 }
 
 async function* piecesOf(file: Blob, reads: (share: number) => void): AsyncGenerator<Uint8Array> {
-  for (let from = 0; from < file.size; from += PIECE) {
-    const bytes = await file.slice(from, from + PIECE).arrayBuffer();
-    reads(Math.min(1, (from + PIECE) / file.size));
+  for (let from = 0; from < file.size; from += CHUNK_BYTES) {
+    const bytes = await file.slice(from, from + CHUNK_BYTES).arrayBuffer();
+    reads(Math.min(1, (from + CHUNK_BYTES) / file.size));
     yield new Uint8Array(bytes);
   }
 }

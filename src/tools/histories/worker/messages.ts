@@ -8,10 +8,13 @@ export type { JudgedRecord };
 /** The verdict on one history in an imported file; `broken` if it could not be parsed. */
 export type HistoryFinding = Verdict | 'broken';
 
-/** What the user said about a history, in place of what the file declares or its operations suggest. */
+/**
+ * The options that the user chose for a history. They override what the file declares and what
+ * would be inferred.
+ */
 export interface CheckChoices {
   readonly model?: RecordedModel;
-  /** The initial value, as typed. */
+  /** The initial value, as the text that the user typed. */
   readonly initialValue?: string;
   readonly claimedIsolation?: IsolationModel | undefined;
   readonly ignoredFields?: readonly string[];
@@ -31,9 +34,15 @@ export interface JudgedHistory {
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
   readonly choices: CheckChoices;
-  /** Null if the history has no times, and until it is checked in detail. */
+  /**
+   * The data for the timeline chart. It is null if the history has no times. It is also null until
+   * the history is checked in detail, except for the file's first history.
+   */
   readonly lanes: Lanes | null;
-  /** The history or its proof in the notation of textbooks, if that can express it. It is set together with `lanes`. */
+  /**
+   * The history or its proof in textbook notation, or null if the notation cannot express it. It is
+   * computed at the same time as `lanes`.
+   */
   readonly typedText?: string | null;
   /** The data models (such as register) that support this history's operations. Empty if the user chose a model. */
   readonly compatibleModels: readonly RecordedModel[];
@@ -48,8 +57,9 @@ export type FileAnswer =
       readonly histories: readonly JudgedHistory[];
       readonly countByFinding: Readonly<Record<HistoryFinding, number>>;
       /**
-       * Progress from 0 to 1. `fractionRead` is the share of the file read so far; `fractionExplained` that of the current
-       * history for which a valid order has been found.
+       * Progress from 0 to 1. `fractionRead` is the part of the file that has been read.
+       * `fractionExplained` is the part of the current history for which a valid order has been
+       * found.
        */
       readonly fractionRead: number;
       readonly fractionExplained: number;

@@ -13,7 +13,10 @@ import type { ReadRecord } from '../formats/record.ts';
 import { withExplanations } from '../../../worker/check/explained-report.ts';
 import type { ExplainedModelReport } from '../../../worker/check/explained-report.ts';
 
-/** Checks an imported history against each consistency model. Null unless it is a readable history of registers. */
+/**
+ * Checks an imported history against each consistency model, and explains each violation. Returns
+ * null if the history is unreadable, or is of a kind that these models do not cover.
+ */
 export function explainedReportOfImported(
   record: ReadRecord,
   judged: JudgedRecord,
@@ -26,7 +29,8 @@ export function explainedReportOfImported(
   if (record.kind === 'broken' || judged.kind !== 'history') return null;
   const { judgement, explanation, init } = judged;
   const { model } = judgement;
-  // The whiteboard shows the models of a textbook's history, which may have no real time.
+  // Skip a history in textbook notation, which may lack real times and whose models the whiteboard
+  // shows. Also skip a history that was not checked for linearizability.
   if (record.textbook || model === 'causal' || model === 'sequential' || isUnchecked(model))
     return null;
   const report = modelReportOfRecorded({ ...record.history, init }, { ...judgement, model });

@@ -1,4 +1,7 @@
-/** Reads the input file for comparing consistency levels. A missing round-trip time is an error, not 0 ms. */
+/**
+ * Reads and validates a decision file, the input for comparing consistency levels on a layout of
+ * sites. A missing round-trip time is an error, and is never taken as 0 ms.
+ */
 import { sum } from 'd3-array';
 import { LIMITS, cityNamed, foldedName, migratedDecision } from '../../../engine/internal.ts';
 import { isAlike } from '../../../formats/lesson/exercise-rules.ts';
@@ -34,18 +37,24 @@ const UNEVEN = 0.1;
 const tenths = (ms: number): number => Math.round(ms * 10) / 10;
 
 function kmBetween(a: string, b: string): number | null {
-  const one = cityNamed(a);
+  const city = cityNamed(a);
   const other = cityNamed(b);
-  return one && other ? greatCircleKm(one, other) : null;
+  return city && other ? greatCircleKm(city, other) : null;
 }
 
-/** Estimates the round trip in ms from two cities' distance; null unless both are known cities. */
+/**
+ * Estimates the round-trip time in ms from the distance between two cities. Returns null if either
+ * city is unknown.
+ */
 export function estimatedRoundTrip(a: string, b: string): number | null {
   const km = kmBetween(a, b);
   return km === null ? null : Math.max(1, tenths(km * ESTIMATE_MS));
 }
 
-/** True if the text is meant as a decision file, even a malformed one, rather than as a table. */
+/**
+ * Returns true if the text looks like a decision file, even a malformed one, instead of a table of
+ * round-trip times.
+ */
 export const isDecisionText = (text: string): boolean =>
   /"kind"\s*:\s*"decision|"sites"\s*:\s*\[\s*\{|"(?:roundTripsMs|levels|hours|prices)"\s*:/i.test(
     text,
@@ -82,7 +91,8 @@ export function withTable(
     ...(file.sites.find((site) => foldedName(site.id) === foldedName(id)) ?? DEFAULT_SITE),
     id,
   }));
-  // A table is another system, not a change of the earlier one.
+  // Drop `hoursFor`, which would scale the hours of failure from the previous layout. A pasted
+  // table describes a different system, not a change to that layout.
   const { hoursFor: _, ...rest } = file;
   return { ok: true, value: { ...rest, sites, roundTripsMs: read.value.matrix } };
 }
@@ -140,7 +150,8 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
       roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms;
     }
   }
-  // Warn if a round trip within a site is slower than to another site: the pasted table is probably misaligned.
+  // Warn if the round trip within a site is slower than the round trip to another site. The pasted
+  // table is then probably misaligned.
   for (const [i, row] of roundTripsMs.entries()) {
     const ms = Math.min(...row);
     if (ms === row[i]) continue;

@@ -1,11 +1,18 @@
-/** Data residency: notes payment data that would leave India, and keeps the replicas there on request. */
+/**
+ * Applies India's data residency rule to a layout. It warns if payment data would be stored abroad,
+ * and removes the replicas abroad if the user asks for that.
+ */
 import { sum } from 'd3-array';
 import { isInIndia } from '../../model.ts';
 import type { DecisionInput } from '../../model.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 
-/** Under `keepInIndia`, a site abroad keeps its clients and loses its replicas, so a witness abroad is left out. */
+/**
+ * Returns the layout with a warning about any replicas outside India. If `keepInIndia` is set,
+ * those replicas are removed. A site abroad then stays only if it has clients, so a site that is
+ * only a witness is dropped.
+ */
 export function withResidency(decision: DecisionInput): ResultWithNotes<{
   readonly decision: DecisionInput;
   readonly warnings: readonly DecisionNote[];

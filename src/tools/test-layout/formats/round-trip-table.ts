@@ -1,4 +1,15 @@
-/** Reads a table of round-trip times in any of the forms that docs/formats.md lists. */
+/**
+ * Parses a pasted table of round-trip times between sites, in any of the forms that docs/formats.md
+ * lists.
+ *
+ * Parsing has two steps. `readRoundTripTable` splits the text or JSON into rows, reads them as a
+ * list of pairs or else as a matrix, and merges different spellings of the same site.
+ * `roundTripsAmong` then parses only the cells between the sites that the user chose, so that a bad
+ * cell elsewhere does no harm.
+ *
+ * The parser accepts untidy input, but it refuses any text that could have two meanings. It reports
+ * whatever it skips or converts as a note.
+ */
 import { LIMITS, foldedName } from '../../../engine/internal.ts';
 import { WITHIN_SITE_MS, DECISION_LIMITS } from '../../model.ts';
 import { failed } from './decision-notes.ts';
@@ -21,7 +32,10 @@ export interface RoundTripTable extends Pick<LatencyEntries, 'skippedNames' | 'n
 
 const JSON_SYNTAX = /["'] ?:|[[{] ?["']|^[ \t]*[\]}]|\d ?[\]}],/m;
 
-/** A terminal's control sequences. Copying may keep their escape character, spell it out or drop it. */
+/**
+ * Matches a terminal's colour codes. In copied text, their escape character may be present, spelled
+ * out or missing.
+ */
 const COLOURS =
   // oxlint-disable-next-line no-control-regex
   /(?:\u001b|␛|\^\[|\\(?:e|033|x1b|u001b))(?:\[[\d;:?]*[A-Za-z]|\(B)|\[(?:\d{1,3};){0,9}(?:0{1,2}|1|[349]\d)m(?![\p{Ll}\]]*\])/gu;
@@ -40,7 +54,8 @@ function tableIn(text: string): ResultWithNotes<RoundTripTable> {
   if (!isJson(text)) return tableOf(rowsOf(text));
   const json = tableOf(jsonRows(text));
   if (json.ok || json.problem.kind !== 'not-json') return json;
-  // The bracket may only open a title, as in `{draft}`, unless JSON goes on below it.
+  // The text starts with a bracket but is not JSON. The bracket may belong to a title, as in
+  // `{draft}`, so try it as a text table, unless the following lines look like JSON too.
   if (JSON_SYNTAX.test(text.trimStart().replace(/.*/, ''))) return json;
   const titled = tableOf(rowsOf(text));
   return titled.ok ? titled : json;
@@ -49,7 +64,10 @@ function tableIn(text: string): ResultWithNotes<RoundTripTable> {
 const TIME_IN_TEXT = /\d ?(?:[mµμ]s|sec)\b|\.\d+ ?s\b|\p{L} ?= ?\d|: \d|:[\d.]+ \p{L}/iu;
 const UNREAD_MAX = 5;
 
-/** Warns of text that names a site together with a time, but was taken for a caption or a remark. */
+/**
+ * Returns a warning for each cell that mentions a site and a time, but was treated as a caption or
+ * a remark.
+ */
 function unreadTimes(rows: readonly Row[], entries: readonly LatencyEntry[]): DecisionNote[] {
   const used = new Set(entries.map(({ text }) => text));
   const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M}\d]+/gu) ?? [];
@@ -68,7 +86,10 @@ function unreadTimes(rows: readonly Row[], entries: readonly LatencyEntry[]): De
     .map((parameters) => ({ kind: 'unread-time', parameters }));
 }
 
-/** Marks NA, X and the like where only a name can stand: in a matrix's headings, or at the start of a pair's line. */
+/**
+ * Marks `NA`, `NaN` and `X` as site names where only a name can appear: in a matrix's headings, or
+ * at the start of a pair's line. Elsewhere they mean "not measured".
+ */
 function withNamesMarked(rows: readonly Row[]): Row[] {
   const wide = rows.filter(({ cells }) => cells.length > 1);
   const firsts = new Set(wide.map(({ cells }) => cells[0]!));
@@ -91,8 +112,9 @@ function withNamesMarked(rows: readonly Row[]): Row[] {
 }
 
 /**
- * Marks the sites whose names read like labels, such as "Inter-City". A label does not both begin a row and stand
- * further right in another, and is not paired with a site that is further away than a site is wide.
+ * Marks site names that look like labels, such as "Inter-City", so that they are not skipped. Such
+ * a name counts as a site if it appears both at the start of one row and later in another, or if it
+ * is paired with a time that is too long for a round trip within one site.
  */
 function withLabelledSitesMarked(rows: readonly Row[]): Row[] {
   const wide = rows.filter(({ cells }) => cells.length > 1).map(({ cells }) => cells);
@@ -131,7 +153,7 @@ const withoutMarks = (read: LatencyEntries): LatencyEntries => ({
   skippedNames: read.skippedNames.map(unmarked),
 });
 
-/** The label of a row such as `Within one region: 2 ms`. Undefined for any other row. */
+/** Returns the label of a row such as `Within one region: 2 ms`, or undefined for any other row. */
 function scopeOf({ cells }: Row): string | undefined {
   const [label = '', ...others] = cells.filter(Boolean);
   const isTimed = others.some(isTime) || (others.length === 0 && TIME_IN_TEXT.test(label));
@@ -197,7 +219,10 @@ function chosenSites(
   return problem ? { ok: false, problem } : { ok: true, value: sites };
 }
 
-/** Reports the names that were matched, unless one contains the other. */
+/**
+ * Returns a note for each other name that was merged into a site. The obvious cases, where one name
+ * contains the other, are not reported.
+ */
 const aliasNotes = ({ name: a, aliases }: TableSite): DecisionNote[] =>
   aliases
     .filter((b) => !foldedName(a).includes(foldedName(b)) && !foldedName(b).includes(foldedName(a)))
@@ -206,12 +231,13 @@ const aliasNotes = ({ name: a, aliases }: TableSite): DecisionNote[] =>
 export interface RoundTrips {
   /** The sites' names as the table spells them. */
   readonly names: readonly string[];
-  /** In ms; null where nothing was measured. */
+  /** The round-trip times in ms, with null where nothing was measured. */
   readonly matrix: (number | null)[][];
-  /** What was left out, matched or converted. */
+  /** The notes about what was skipped, merged or converted while reading the table. */
   readonly notes: readonly DecisionNote[];
 }
 
+/** Returns the matrix of round-trip times between the `chosen` sites of a table. */
 export function roundTripsAmong(
   table: RoundTripTable,
   chosen: readonly string[],
@@ -220,7 +246,9 @@ export function roundTripsAmong(
   if (!found.ok) return found;
   const sites = found.value;
   let problem: DecisionNote | undefined;
-  /** The first example of each conversion, and of each remark. */
+  /**
+   * The notes to report: one example for each kind of conversion, and one for each distinct remark.
+   */
   const conversions = new Map<string, DecisionNote>();
   const cell = (from: TableSite, to: TableSite): number | null => {
     const about = ({ position, text }: LatencyEntry) => ({
@@ -260,7 +288,10 @@ export function roundTripsAmong(
   return { ok: true, value: { names: sites.map(({ name }) => name), matrix, notes } };
 }
 
-/** The warnings about how the `chosen` sites' times were read; none if they cannot be read. */
+/**
+ * Returns the warnings about how the times between the `chosen` sites were read. The list is empty
+ * if those times cannot be read at all.
+ */
 export function tableNotes(
   table: RoundTripTable,
   chosen: readonly string[],

@@ -6,7 +6,10 @@ interface CellFigure {
   readonly isFailure: boolean;
 }
 
-/** A cell's values, one per metric label. Undefined if not measured yet; null if the run failed. */
+/**
+ * A cell's values, one for each metric. It is undefined until the cell is measured, and null if its
+ * run failed.
+ */
 type Cell = readonly CellFigure[] | null | undefined;
 
 interface ResultGridProps {
@@ -73,7 +76,9 @@ export function Grid(props: ResultGridProps) {
   );
 }
 
-/** A cell's values. An empty cell renders the same number of lines, to avoid a layout shift. */
+/**
+ * Renders a cell's values. An empty cell takes the same number of lines, to avoid a layout shift.
+ */
 function Figures(props: Pick<ResultGridProps, 'text' | 'labels'> & { readonly cell: Cell }) {
   const { text: strings, cell, labels } = props;
   return (

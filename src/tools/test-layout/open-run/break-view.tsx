@@ -15,6 +15,10 @@ import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 const cache = createCache(GOALS.length);
 const UNTRIED = { runsTried: 0, counterexample: null, isOver: false };
 
+/**
+ * Searches for a run that makes the system fail in each of several ways, and shows the
+ * counterexamples that it finds.
+ */
 export function BreakView(props: ViewProps & { readonly run: Run; readonly table: SurvivalTable }) {
   const { wording, run, table } = props;
   const { break: text } = wording.messages;

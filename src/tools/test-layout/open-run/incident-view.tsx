@@ -43,9 +43,12 @@ function AsOf({ wording, at }: Pick<ViewProps, 'wording'> & { readonly at: numbe
 
 const cache = createCache(50);
 
-/** Reruns the incident with other settings, once the user has asked for that on this run. */
+/**
+ * Computes advice by simulating the incident again with other settings. It does so only after the
+ * user has asked for advice on this run.
+ */
 function useAdvice({ advice, liveIncident }: ViewProps['state']) {
-  // After a rewind, the advice would be about what has not happened yet.
+  // Hide the advice if the user has rewound to before the time that it covers.
   const isDue =
     advice?.run === liveIncident?.run && advice && advice.before.at <= liveIncident!.incident.at;
   const asked = isDue ? advice : null;
@@ -130,14 +133,19 @@ type Advice = NonNullable<Parameters<typeof incidentReport>[1]['advice']>;
 function AdviceList({ wording, advice }: Pick<ViewProps, 'wording'> & { readonly advice: Advice }) {
   return (
     <ul className="plain-list operate-results">
-      {advice.list.map((one) => {
-        const { title, text } = adviceText(wording, advice.before, one);
+      {advice.list.map((suggestion) => {
+        const { title, text } = adviceText(wording, advice.before, suggestion);
         return (
-          <li key={`${one.kind} ${one.id}`}>
+          <li key={`${suggestion.kind} ${suggestion.id}`}>
             <span>
               <b>{title}</b>: {text}
             </span>
-            <OpenButton wording={wording} description={title} run={one.run} at={advice.before.at} />
+            <OpenButton
+              wording={wording}
+              description={title}
+              run={suggestion.run}
+              at={advice.before.at}
+            />
           </li>
         );
       })}

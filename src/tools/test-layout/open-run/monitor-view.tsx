@@ -99,12 +99,12 @@ function Suspicions({
   const { monitor: text, report } = wording.messages;
   const listOf = (all: readonly HostSuspicion[]) => (
     <ul className="plain-list">
-      {all.slice(-LISTED).map((one, at) => {
-        const { since, until, faultSince } = one;
+      {all.slice(-LISTED).map((suspicion, at) => {
+        const { since, until, faultSince } = suspicion;
         const startTime = moment(since);
         return (
           <li key={at}>
-            {suspicionText(wording, one)}{' '}
+            {suspicionText(wording, suspicion)}{' '}
             <small>
               {until === null
                 ? text.since({ startTime })

@@ -25,6 +25,7 @@ import './operate-page.css';
 
 const cache = createCache();
 
+/** The tab of "Test a layout" that runs the fault tests on the system that is open on the map. */
 export const OperatePage = withPanelWords(OperateWithText);
 
 function OperateWithText() {
@@ -39,7 +40,8 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const state = useStore(operate.store);
   const { goal, targets, watched } = state;
   const open = useApp((now) => now.run);
-  // A case on the map may have probes in place of the system's clients.
+  // If the open run is one of this page's own test cases, keep testing the original run. A test
+  // case may have replaced the system's clients with probes.
   const subject = watched?.seed === open.seed && isSameSystem(watched, open) ? state.tested! : open;
   const run = useMemo(() => ({ ...subject, interventions: [] }), [subject]);
   const subtitle = useRunTitle();

@@ -12,6 +12,7 @@ export interface ViewProps {
   readonly state: OperateState;
 }
 
+/** A button that opens a run on the map, paused at the time `at`. */
 export function OpenButton(props: {
   readonly wording: Wording;
   readonly description: string;
@@ -44,6 +45,10 @@ const UNITS = {
   count: { unit: 'none', sign: '', scale: 1, most: 1_000_000 },
 } as const;
 
+/**
+ * A number field for an alert threshold or a KPI target. It converts between the stored unit and
+ * the displayed unit.
+ */
 export function LimitField(props: {
   readonly label: string;
   readonly unit: keyof typeof UNITS;

@@ -1,4 +1,7 @@
-/** What the incident report and the test of the open run remember while they are closed. */
+/**
+ * The state of the Incident tab, and of the page that runs fault tests on the open run. It is kept
+ * outside the components, so that it survives while they are closed.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart } from '../../../engine/internal.ts';
@@ -23,12 +26,18 @@ export interface OperateState {
     readonly otherReruns: readonly Rerun[];
   } | null;
   readonly goal: FailureFamily;
-  /** The run under test, and the last of its cases that was opened on the map. */
+  /**
+   * The run that is being tested. `watched` is the test case derived from it that was last opened
+   * on the map.
+   */
   readonly tested: Run | null;
   readonly watched: Run | null;
 }
 
-/** True if both runs have the same scenario, mode and settings, ignoring seeds and interventions. */
+/**
+ * Returns true if both runs have the same scenario, mode and settings. Seeds and interventions are
+ * ignored.
+ */
 export const isSameSystem = (a: Run, b: Run): boolean =>
   a.mode === b.mode &&
   isSameRunPart(a.settings, b.settings) &&
@@ -42,7 +51,10 @@ const REST_MS = 200;
 const REST_TIMES = 3;
 const REST_MAX_MS = 2000;
 
-/** Keeps the `liveIncident` incident report in sync with the run on screen. Returns a cleanup function. */
+/**
+ * Keeps the incident report in `liveIncident` in sync with the run on screen. Returns a cleanup
+ * function.
+ */
 function followRun(app: App, store: StoreApi<OperateState>): () => void {
   let lastRequest: {
     run: Run;
@@ -67,7 +79,8 @@ function followRun(app: App, store: StoreApi<OperateState>): () => void {
       onResult: (incident) => store.setState({ liveIncident: { run, incident } }),
       onDone: scheduleRefresh,
       onError: () => {
-        // Stay busy: the panel reports the failure until it is opened again.
+        // Leave `isBusy` set, so that no further requests are made. The panel shows the failure
+        // until it is opened again.
         isBusy = true;
         clearTimeout(rest);
         store.setState({ failed: true });

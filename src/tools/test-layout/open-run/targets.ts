@@ -1,4 +1,7 @@
-/** Keeps KPI targets and alert thresholds in the user's work. */
+/**
+ * Saves the KPI targets and alert thresholds in My work, the user's list of saved items, and
+ * restores them.
+ */
 import { KPIS, TARGETS, THRESHOLDS } from '../../model.ts';
 import type { KpiName, Targets, Thresholds } from '../../model.ts';
 import type { App } from '../../../app/state/app.ts';
@@ -16,7 +19,10 @@ interface LimitsStore {
   readonly subscribe: (listener: (now: Limits, before: Limits) => void) => unknown;
 }
 
-/** Missing fields take their default. Returns null for an unknown field or an impossible value. */
+/**
+ * Returns `given` with its missing fields filled in from `defaults`. Returns null if it has an
+ * unknown field or an invalid value.
+ */
 function filled<T extends object>(defaults: T, given: unknown): T | null {
   if (typeof given !== 'object' || given === null) return null;
   const isValid = Object.entries(given).every(([name, value]) => {
@@ -38,7 +44,10 @@ export function readTargets(text: string): Limits | null {
 const isPreset = (targets: Targets): boolean =>
   Object.values(TARGETS).some((preset) => JSON.stringify(preset) === JSON.stringify(targets));
 
-/** Restores the last targets and saves every change. Returns a function that opens other ones, or the defaults. */
+/**
+ * Restores the most recent targets, and saves every later change. Returns a function that opens a
+ * saved item's targets, or the defaults if it is given no item.
+ */
 export function autosaveTargets(app: App, store: LimitsStore): (item?: WorkItem) => boolean {
   let document = app.work.open();
   let isOpening = false;
@@ -58,7 +67,8 @@ export function autosaveTargets(app: App, store: LimitsStore): (item?: WorkItem)
   if (last) open(last);
   store.subscribe(({ targets, thresholds }, before) => {
     if (isOpening || (targets === before.targets && thresholds === before.thresholds)) return;
-    // A preset replaces every target, so the user's own stay as an item of their own.
+    // Choosing a preset replaces every target. So start a new saved item, to keep the user's custom
+    // targets from being overwritten.
     const isPresetChosen = Object.values(TARGETS).includes(targets);
     if (isPresetChosen && !isPreset(before.targets)) document = app.work.open();
     const text = JSON.stringify({ version: 1, kind: 'targets', targets, thresholds }, null, 2);

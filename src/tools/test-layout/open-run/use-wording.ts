@@ -7,6 +7,10 @@ import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { systemMessage } from '../../../ui/choices/controls.ts';
 import { placesOf } from '../../../ui/wording/places.ts';
 
+/**
+ * Combines the text catalogue with functions that name the current scenario's places, people and
+ * modes.
+ */
 export function useWording(messages: OperateMessages): Wording {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
@@ -18,7 +22,10 @@ export function useWording(messages: OperateMessages): Wording {
       person: (id: string) => personName(words, id),
       mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].technicalName,
       strategy: (id: string) =>
-        [`choice.${id}`, ...(system?.record.sliders ?? []).map((one) => `slider.${one.id}.${id}`)]
+        [
+          `choice.${id}`,
+          ...(system?.record.sliders ?? []).map((slider) => `slider.${slider.id}.${id}`),
+        ]
           .flatMap((key) => systemMessage({ system }, key) ?? [])
           .at(0) ?? id,
     };

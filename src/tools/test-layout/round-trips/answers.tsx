@@ -34,8 +34,8 @@ interface Props {
   readonly file: DecisionFile;
 }
 
-const toggled = <T,>(all: readonly T[], chosen: readonly T[], one: T): T[] =>
-  all.filter((each) => chosen.includes(each) !== (each === one));
+const toggled = <T,>(all: readonly T[], chosen: readonly T[], toggledItem: T): T[] =>
+  all.filter((item) => chosen.includes(item) !== (item === toggledItem));
 
 export function Answers(
   props: Props & Pick<Draft, 'table' | 'selectedSites'> & { readonly keyCount: number | undefined },

@@ -1,5 +1,8 @@
-/** The consistency-level advisor: the recommendation and what it survives, with its inputs and details folded. */
-import { useMemo, useState } from 'react';
+/**
+ * The page that recommends a consistency level for the user's sites, and shows which failures that
+ * level survives. The input form and the details are in collapsible sections.
+ */
+import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { LIMITS } from '../../../engine/internal.ts';
 import { DEFAULT_GOAL, DEFAULT_PRICES, hasOwnCosts, realKeysOf } from '../../model.ts';
@@ -70,37 +73,26 @@ function Decide({ text, gridText, problems }: DecideProps) {
   const grid = useDecisionGrid(typed, unread, hasCosts || hasExports);
   const { file, resolved, problem, plan } = grid;
   const { results = null, priced = null, advice } = grid.value ?? {};
-  // What is saved or printed must be what is shown.
+  // Offer downloads only when the results with costs are the same as the results on screen, so that
+  // an export never differs from what is shown.
   const exported = priced === results ? results : null;
   const printed = hasCosts ? exported : results;
-  const [isEditing, setEditing] = useState(false);
-  if (problem && !isEditing) setEditing(true);
   const imported = useMemo(
     () => (pasted ? tableNotes(pasted, selectedSites) : []),
     [pasted, selectedSites],
   );
   const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
-  const answers = (
-    <Answers
-      text={text}
-      file={typed}
-      table={pasted}
-      selectedSites={selectedSites}
-      keyCount={plan ? realKeysOf(plan) : undefined}
-    />
-  );
   return (
     <div className="decide">
-      <details
-        className="decide-answers"
-        open={isEditing}
-        onToggle={({ currentTarget }) => setEditing(currentTarget.open)}
-      >
-        <summary>
-          {text.answers.change} <small>{subtitleOf(text, typed)}</small>
-        </summary>
-        {answers}
-      </details>
+      <FormSection text={text} file={typed} hasProblem={Boolean(problem)}>
+        <Answers
+          text={text}
+          file={typed}
+          table={pasted}
+          selectedSites={selectedSites}
+          keyCount={plan ? realKeysOf(plan) : undefined}
+        />
+      </FormSection>
       <div className="decide-results">
         {problem && (
           <p role="alert" className="decide-problem">
@@ -160,24 +152,52 @@ function Decide({ text, gridText, problems }: DecideProps) {
   );
 }
 
+/** The collapsible section around the form. It stays expanded while the input has a problem. */
+function FormSection(props: {
+  readonly text: DecideMessages;
+  readonly file: DecisionFile;
+  readonly hasProblem: boolean;
+  readonly children: ReactNode;
+}) {
+  const { text, file, hasProblem, children } = props;
+  const [isEditing, setEditing] = useState(false);
+  if (hasProblem && !isEditing) setEditing(true);
+  return (
+    <details
+      className="decide-answers"
+      open={isEditing}
+      onToggle={({ currentTarget }) => setEditing(currentTarget.open)}
+    >
+      <summary>
+        {text.answers.change} <small>{subtitleOf(text, file)}</small>
+      </summary>
+      {children}
+    </details>
+  );
+}
+
 function Warnings(props: {
   readonly text: DecideMessages;
   readonly warnings: readonly WordedNote[];
 }) {
   const { text } = props;
-  // The table shows what an even split does.
+  // Omit the warning about an even split of replicas, because the table of failures already shows
+  // its effect.
   const shown = props.warnings.filter(({ kind }) => kind !== 'even-split');
   if (shown.length === 0) return null;
   return (
     <div className="decide-warnings">
       <Scrolling label={text.answers.warnings}>
-        {rendered(bullets(shown.map((one) => decisionNoteText(text, one))))}
+        {rendered(bullets(shown.map((warning) => decisionNoteText(text, warning))))}
       </Scrolling>
     </div>
   );
 }
 
-/** Until a level is chosen, it shows the first level's table as its rows arrive. */
+/**
+ * Shows the recommendation and the table of failures that it survives. Until the recommendation is
+ * ready, it shows the first consistency level's table, row by row as it is measured.
+ */
 function Verdict(props: {
   readonly text: DecideMessages;
   readonly grid: ReturnType<typeof useDecisionGrid>;

@@ -4,7 +4,10 @@ import type { DecideMessages } from '../text/decide/en.ts';
 import { resolveDecision } from './state/decision-draft.ts';
 import { draft } from './state/draft.ts';
 
-/** After a change of layout, the hours of failure that follow from those in the form. */
+/**
+ * Shows the yearly hours of each failure after a change of layout. They are scaled from the hours
+ * in the form, which were given for the earlier layout.
+ */
 export function DerivedHours({ text }: { readonly text: DecideMessages }) {
   const file = useStore(draft.store, (state) => state.file);
   const resolved = file.hoursFor && resolveDecision(file);

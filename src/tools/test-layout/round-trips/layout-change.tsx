@@ -23,7 +23,10 @@ export function LayoutChangeSection(props: {
       <h3>{text.extra.title}</h3>
       {extra && <p>{extra.result}</p>}
       {extra && <p className="second">{extra.note}</p>}
-      {/* It stays while the change is measured again, so that typing in it does not lose the focus. */}
+      {/*
+       * Keep this field mounted while the change is measured again, so that it does not lose the
+       * focus as the user types.
+       */}
       {isPriced && (
         <DecisionField
           label={text.extra.lostHours}

@@ -1,4 +1,7 @@
-/** Shows how each consistency level performs under load. The measurements stop when it unmounts. */
+/**
+ * Shows how each consistency level performs under load. The measurements stop when the section
+ * unmounts.
+ */
 import { useCallback } from 'react';
 import { scaleLog } from 'd3';
 import { useStore } from 'zustand';
@@ -35,7 +38,10 @@ function logAxis(values: readonly number[], range: readonly [number, number]) {
 
 const cache = createCache();
 
-/** Passes on only the inputs that affect the load, so that a new price or goal repeats no run. */
+/**
+ * Returns the function that measures each level under load. It uses only the inputs that affect the
+ * load, so that changing a price or a goal does not repeat any simulation.
+ */
 function useLoadMeasure({ data, deadline, sites, roundTripsMs, levels, machine }: DecisionInput) {
   return useCallback(
     (need: Need): LoadPoints => {
@@ -47,6 +53,10 @@ function useLoadMeasure({ data, deadline, sites, roundTripsMs, levels, machine }
   );
 }
 
+/**
+ * Returns the cached load measurements if they are complete, and otherwise null. It starts no
+ * simulation.
+ */
 export function useFinishedLoad(decision: DecisionInput): LoadPoints | null {
   const { value, next } = useCached(cache, useLoadMeasure(decision));
   return next ? null : value;

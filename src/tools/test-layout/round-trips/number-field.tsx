@@ -5,14 +5,20 @@ import { draft } from './state/draft.ts';
 
 interface DecisionNumberProps extends NumberFieldProps {
   readonly label: string;
-  /** A note beside the label. Without a note, the label is hidden too, except from screen readers. */
+  /**
+   * A note to show beside the label. If it is undefined, the label is visible only to screen
+   * readers.
+   */
   readonly hint?: string;
   readonly range: readonly [min: number, max: number];
 }
 
 /**
- * A labelled answer. Invalid text restores the whole form as it was before the typing, because reporting the old number
- * again would turn an estimate or a default into the user's own.
+ * A labelled number field of the decision form.
+ *
+ * If the text becomes invalid, the whole form is restored to its state before the user started
+ * typing. Setting the old number again would not be enough, because that would turn an estimate or
+ * a default into a value that the user entered.
  */
 export function DecisionField({
   label,

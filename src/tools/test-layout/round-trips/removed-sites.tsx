@@ -7,8 +7,11 @@ import { draft } from './state/draft.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { siteName } from '../../reports/decision/text.ts';
 
-/** Older removals appear as the later ones are brought back. */
-const SHOWN = 3;
+/**
+ * The maximum number of removed sites that are offered for restoring. Older ones appear as the
+ * newer ones are restored.
+ */
+const MAX_SHOWN_SITES = 3;
 
 export function RemovedSites({ text }: { readonly text: DecideMessages }) {
   const { removals, bringBack } = decisionStorageOf(useShell().app, draft);
@@ -17,7 +20,7 @@ export function RemovedSites({ text }: { readonly text: DecideMessages }) {
   if (sites.length >= DECISION_LIMITS.sites) return null;
   return all
     .filter((site, at) => [...sites, ...all.slice(0, at)].every(({ id }) => id !== site.id))
-    .slice(0, SHOWN)
+    .slice(0, MAX_SHOWN_SITES)
     .map((site) => (
       <div key={site.id}>
         <LinkButton onClick={() => bringBack(site)}>

@@ -5,7 +5,10 @@ import { siteName } from '../../reports/decision/text.ts';
 import { Checkbox } from '../../../ui/kit/inputs.tsx';
 import { draft } from './state/draft.ts';
 
-/** The switch that keeps replicas in India. Hidden while every site's name places it there. */
+/**
+ * The checkboxes that mark which sites are in India, and that keep all replicas there. They are
+ * hidden as long as every site is recognised by its name as being in India.
+ */
 export function Residency(props: { readonly text: DecideMessages; readonly file: DecisionFile }) {
   const { text, file } = props;
   const { sites, keepInIndia = false } = file;

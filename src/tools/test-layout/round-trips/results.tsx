@@ -30,7 +30,10 @@ import { Grid } from '../grid/grid.tsx';
 
 const COLUMNS_MAX = 9;
 
-/** Escape in the grid closes the open cell and goes back to its button. It never leaves the page. */
+/**
+ * Handles Escape in the grid: closes the selected cell's details, and returns the focus to its
+ * button. It also prevents Escape from closing the page.
+ */
 function closeOnEscape(event: KeyboardEvent<HTMLElement>, close: () => void): void {
   if (event.key !== 'Escape') return;
   event.preventDefault();
@@ -68,7 +71,7 @@ export function DecisionGrid(props: {
     failures,
   );
   return (
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- It only hears its buttons' keys.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- The handler only receives key events that bubble up from the grid's buttons.
     <div
       onKeyDown={(event) => closeOnEscape(event, () => setOpened(null))}
       data-long={isWide && !isAcross && stale.length === 0 && levels.length <= 4 ? '' : undefined}
@@ -81,18 +84,18 @@ export function DecisionGrid(props: {
         columnHeadings={columns}
         labels={labels}
         cell={(a, b) => {
-          const one = cellAt(a, b) ?? undefined;
+          const summary = cellAt(a, b) ?? undefined;
           return (
-            one &&
-            cellFigures(text, plan, one).map((figure, i) => ({
+            summary &&
+            cellFigures(text, plan, summary).map((figure, i) => ({
               text: figure,
               isFailure: i === 2 && figure !== '',
             }))
           );
         }}
         cellTone={(a, b) => {
-          const one = cellAt(a, b);
-          return one ? toneOf(one) : undefined;
+          const summary = cellAt(a, b);
+          return summary ? toneOf(summary) : undefined;
         }}
         openCell={turned(row, column)}
         onOpen={(a, b) => {

@@ -1,4 +1,7 @@
-/** Takes a pasted or opened table of round trips, and lets the user pick sites from a long one. */
+/**
+ * The field for pasting a table of round-trip times. If the table is large, it also lets the user
+ * pick the sites.
+ */
 import { useMemo, useState } from 'react';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { TAKEN_WHOLE, searchSites } from './state/decision-draft.ts';
@@ -51,7 +54,9 @@ function SitePicker({
   const [query, setQuery] = useState('');
   const found = useMemo(() => searchSites(table.sites, query), [table, query]);
   const toggle = (name: string): void =>
-    draft.tick(table.names.filter((each) => selectedSites.includes(each) !== (each === name)));
+    draft.tick(
+      table.names.filter((candidate) => selectedSites.includes(candidate) !== (candidate === name)),
+    );
   return (
     <fieldset>
       <legend>{answers.tick({ placeCount: table.names.length })}</legend>

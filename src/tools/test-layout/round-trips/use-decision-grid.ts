@@ -15,8 +15,8 @@ import { addressOf } from '../../../app/state/destinations.ts';
 import { createCache, useMeasurement } from '../use-measurement.ts';
 import { draft } from './state/draft.ts';
 
-/** Debounce in ms between the last keystroke and restarting the simulations. */
-const TYPING_PAUSE = 400;
+/** The debounce delay between the last keystroke and restarting the simulations. */
+const TYPING_PAUSE_MS = 400;
 
 const cache = createCache();
 
@@ -37,7 +37,7 @@ function useSettledFile(file: DecisionFile): DecisionFile {
       if (file === DEFAULT_DECISION || !address.searchParams.has(addressOf('decide'))) return;
       address.searchParams.set(addressOf('decide'), encodeDecision(file));
       history.replaceState(history.state, '', address);
-    }, TYPING_PAUSE);
+    }, TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
   }, [file]);
   return settled;

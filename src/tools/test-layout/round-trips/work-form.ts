@@ -11,7 +11,8 @@ export const workForm: WorkItemOpener = {
     return null;
   },
   readFile: readDecisionContent,
-  // The page names the faulty field and its line.
+  // Open an invalid file in the form anyway, because the page then reports the faulty field and its
+  // line.
   openInvalidFile(app, text) {
     decisionStorageOf(app, draft);
     draft.read(text);

@@ -1,20 +1,31 @@
-/** The times in a table's cells, and the captions that say how to read them. */
+/**
+ * Parses the cells of a table of round-trip times, and the captions that give their unit and
+ * direction.
+ *
+ * A cell may hold a number, a bound (`<30`), a range (`20-30`) or ping's statistics, and may have a
+ * unit and a remark. The result is always a round trip in ms, so one-way times are doubled. A cell
+ * that could have two meanings is reported as unreadable.
+ */
 import { DECISION_LIMITS } from '../../../model.ts';
 
+/** How the numbers in a table are to be read, according to its captions. */
 export interface LatencyNotation {
   /** The unit of a number written without one. */
   readonly unit?: string;
   readonly direction?: 'one-way' | 'round-trip' | 'unclear';
-  /** What the numbers of a cell such as `27/28/31` are, if not ping's min/avg/max. */
+  /**
+   * The names of the statistics in a cell such as `27/28/31`. If absent, ping's min/avg/max is
+   * assumed.
+   */
   readonly statistics?: readonly string[];
 }
 
 export interface CellTime {
   readonly ms: number;
   readonly isOneWay: boolean;
-  /** Set if the cell gives no single number. */
+  /** The form of the cell, if it is not a single number. */
   readonly form?: 'bound' | 'range' | 'summary';
-  /** What followed the time, and was skipped. */
+  /** Any text after the time, which was ignored. */
   readonly remark?: string;
 }
 
@@ -28,25 +39,35 @@ const SINGLE = whole(TIME);
 const BOUND = whole(`(?:<=?|≤|&lt;|under|less than) ?${TIME}`);
 const RANGE = whole(`${TIME} ?(?:[-–—~]|to) ?${TIME}`);
 const ABOUT = /^(?:\\?[~∼≈]|about|approx\.?|ca\.) ?/i;
-/** What may follow a time: a deviation, a footnote's mark, a full stop or its statistic. */
+/**
+ * Matches what may follow a time and is ignored: a deviation, a footnote mark, a full stop or the
+ * name of a statistic.
+ */
 const ASIDE = / ?(?:(?:±|\+\/?-) ?[\d.,]+|[*†‡]+$|(?<=s)\.$|\((?:p50|avg|median)\)$|\[\^?\w\]$)/g;
 const DIRECTION = /(?<=[\ds]) \(?(?:(one[- ]way)|rtt|round[- ]trip)\)?$/i;
 const PING_LABEL = /^(?:rtt |round-trip )?min\/avg\/max(?:\/\w+)? ?[=:] ?/i;
 const WINDOWS_PING = /^minimum = (\w+), maximum = (\w+), average = (\w+)$/i;
-/** Meant as a time, readable or not, so that `>300` is reported as a cell and not taken for a name. */
+/**
+ * Matches text that is meant as a time, even if it cannot be parsed. A cell such as `>300` is then
+ * reported as a bad cell instead of being taken for a name.
+ */
 const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+?]|[-–] ?[\d.]+$))/i;
-/** A list of samples, as in `24.8, 26.2` or `24 ms and 26 ms`. */
+/** Matches a list of samples, as in `24.8, 26.2` or `24 ms and 26 ms`. */
 const SEVERAL = /^\d[\d.]* ?(?:m?s)?(?:[,;] | (?:and|or|&) )\d/i;
-/** A date, or a numbered name such as `1 (Mumbai)`. */
+/** Matches a date, or a numbered name such as `1 (Mumbai)`. */
 const NOT_A_TIME = /^(?:\d\d?\/\d\d?\/20\d\d\b|20\d\d[-/]\d\d?\b|\d+ \(\p{Lu}\p{Ll})/u;
 
-/** Words after a time: in brackets, after a comment's mark, or after its unit and a word such as "via". */
+/**
+ * Matches a remark after a time. It can be in brackets, follow a comment marker such as `#`, or
+ * follow the unit and start with a word such as "via".
+ */
 const REMARK =
   /(?<=[\ds]) ?(?:\(\p{L}[^()]+\)|\[\p{L}[^[\]]+\]|(?:#|\/\/| [-–—] ) ?\p{L}.*)$|(?<=\d ?[mμu]?s),? (?:via|over|through|with|without|when|during) .+$/iu;
 
 const plain = (text: string): string =>
   text
-    // NFKC would turn the footnote's mark of 28¹ into a third digit.
+    // Replace superscript digits first. NFKC would turn the footnote mark in 28¹ into a third
+    // digit.
     .replace(/[⁰¹²³⁴-⁹]/g, '*')
     .normalize('NFKC')
     .replace(/[\u0966-\u096f]/g, (digit) => String(digit.charCodeAt(0) - 0x966))
@@ -61,10 +82,14 @@ const bare = (text: string): string =>
     .replace(PING_LABEL, '')
     .replace(WINDOWS_PING, '$1/$3/$2');
 
-/** Splits a remark from a time. One that may change what the number means, by a unit or a direction, stays on it. */
+/**
+ * Splits a cell into its time and the remark after it. A remark that mentions a unit or a one-way
+ * direction is not split off, because it may change what the number means.
+ */
 function withoutRemark(text: string): { readonly time: string; readonly remark?: string } {
   const found = REMARK.exec(text);
-  // A statistic or a direction in brackets is understood, and is no remark.
+  // Do not treat a statistic or a direction in brackets as a remark, because the parser understands
+  // those.
   if (!found || !REMARK.test(bare(text))) return { time: text };
   const remark = found[0].replace(/^[ ,]+/, '');
   const { unit, direction } = scaleOf([remark]);
@@ -84,15 +109,21 @@ export function isTime(cell: string): boolean {
   );
 }
 
-/** One number, unlike `1-3` or `24/7`, which could as well be remarks. */
+/**
+ * Returns true if the cell is a single number. A cell such as `1-3` or `24/7` is not, and could
+ * also be a remark.
+ */
 export const isPlainTime = (cell: string): boolean => SINGLE.test(plain(cell));
 
-/** Marks the diagonal where a time belongs, but is a name anywhere else. */
+/**
+ * Returns true for the word "self". In place of a time it marks the diagonal, but anywhere else it
+ * is a name.
+ */
 export const isSelf = (cell: string): boolean => /^self$/i.test(cell);
 
 export const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
 
-/** A heading in lower-case words: `avgRtt_ms` becomes `avg rtt ms`. */
+/** Splits a heading into lower-case words, so that `avgRtt_ms` becomes `avg rtt ms`. */
 export const wordsOf = (heading: string): string =>
   plain(heading)
     .replace(/(?<=[a-z])(?=[A-Z])|[_\u2010-\u2015-]/g, ' ')
@@ -110,7 +141,10 @@ const OTHER_MEASURE =
 
 export const isOtherMeasure = (heading: string): boolean => OTHER_MEASURE.test(wordsOf(heading));
 
-/** The index of the one heading that best names a typical round trip, or -1. */
+/**
+ * Returns the index of the heading that best describes a typical round trip, such as a median or an
+ * average. Returns -1 if there is no single best heading.
+ */
 export function typicalOf(headings: readonly string[]): number {
   let left = headings
     .map((heading, at) => ({ words: wordsOf(heading), at }))
@@ -123,10 +157,16 @@ export function typicalOf(headings: readonly string[]): number {
   return -1;
 }
 
-/** Matches "(s)", "in seconds" and "rtt_us", but neither the country in "in US" nor "Region(s)". */
+/**
+ * Matches a unit as in "(s)", "in seconds" and "rtt_us". It does not match the country in "in US",
+ * or the plural in "Region(s)".
+ */
 const UNIT =
   /(?:(?:^| )[([]|\b(?:[Ii]n|IN|[Uu]nits?:?),? |_|(?<=[a-z])(?=Us|Sec|Micro))(?:((?:[μu]|(?<! )U)s(?:ec)?|[Mm]icros(?:econds)?|MICROSECONDS)|[Ss](?:ecs?|econds|ECS?|ECONDS)?)(?=[)\].,:]| \(|$)/;
-/** The country, as in "east_us". After the name of a measure, the same letters are a unit. */
+/**
+ * Matches "us" where it means the country, as in "east_us". After the name of a measure, as in
+ * "rtt_us", it means microseconds.
+ */
 const COUNTRY =
   /(?<!rtts?|lat|latenc(?:y|ies)|times?|way|trips?|avg|average|mean|median|p\d\d|ping|delay|owd|value|duration)(?:_|(?<=[a-z]))us\b/gi;
 const ONE_WAY = String.raw`(?:\b(?:(?:one|1|each) ?way|owd|unidirectional|ek ?tarfa)\b|एक ?तरफ़)`;
@@ -135,7 +175,10 @@ const HALF_TRIP = new RegExp(
   `(?:half|1[/⁄]2) ?(?:of )?(?:the |an? )?${ROUND_TRIP}|${ROUND_TRIP} ?[/÷] ?2`,
   'g',
 );
-/** A mention of what the times are not, as in "not one-way" or "double for the round trip". */
+/**
+ * Matches a phrase that names the direction that the times do not have, as in "not one-way" or
+ * "double for the round trip".
+ */
 const CONTRAST = new RegExp(
   String.raw`\b(?:not|(?:double|halve|by 2|by two)[a-z ]{0,12} for|to get|twice|2 ?[x×*]) ?(?:the |an? )?(?:${ONE_WAY}|${ROUND_TRIP})|${ONE_WAY} is (?:about )?half\b|measured each way`,
   'g',
@@ -144,7 +187,10 @@ const DIRECTIONS = [new RegExp(ONE_WAY), new RegExp(ROUND_TRIP)];
 const STATISTIC = String.raw`(?:min|max|avg|average|mean|median|p\d+|mdev|stddev|jitter|loss)`;
 const STATISTICS = new RegExp(String.raw`\b${STATISTIC}(?: ?/ ?${STATISTIC})+`);
 
-/** What a table's title, headings and footnotes say about its numbers. */
+/**
+ * Reads the unit, the direction and the order of statistics from a table's title, headings and
+ * footnotes.
+ */
 export function scaleOf(captions: readonly string[]): LatencyNotation {
   const unit = captions
     .map((caption) => UNIT.exec(plain(caption).replace(COUNTRY, '')))
@@ -165,11 +211,17 @@ export function scaleOf(captions: readonly string[]): LatencyNotation {
 const AFTER_SUBJECT =
   /\b(?:is|are|was|were|in|between|from|measured|given|shown|expressed|reported)\b|[([]/;
 const LATENCY = /^(?:latenc(?:y|ies)|rtts?|owd|trips?|delays?|pings?)$/;
-/** Words that refer to a table's numbers only if no other word narrows them, as "recovery" does "time". */
+/**
+ * Matches general words that refer to the table's numbers unless another word qualifies them.
+ * "Time" refers to the table, but "recovery time" does not.
+ */
 const GENERAL =
   /^(?:all|the|these|this|they|each|every(?:thing)?|above|here|nb|one|way|round|table|data|entries|avg|mean|p|(?:note|time|timing|value|number|figure|cell|result|measurement|unit|median|average)s?)$/;
 
-/** The sentences of a footnote that speak of the table's times, unlike "Timeouts are in seconds". */
+/**
+ * Returns the sentences of a footnote that are about the table's times. A sentence such as
+ * "Timeouts are in seconds" is left out.
+ */
 export const aboutTimes = (footnote: string): string[] =>
   footnote.split(/[.;] /).filter((sentence) => {
     const [opening = '', rest] = wordsOf(sentence).split(AFTER_SUBJECT, 2);
@@ -207,7 +259,10 @@ function numberIn(text: string, scale: LatencyNotation): Omit<CellTime, 'isOneWa
 
 type Unreadable = 'bad-cell' | 'ambiguous-cell' | 'several-times';
 
-/** Parses a cell as a round trip; null if none was measured. `1,200` is ambiguous: it could mean 1.2 or 1200. */
+/**
+ * Parses a cell as a round-trip time. Returns null if nothing was measured, or the kind of error if
+ * the cell is unreadable. For example, `1,200` is ambiguous, because it could mean 1.2 or 1200.
+ */
 export function timeIn(written: string, scale: LatencyNotation): CellTime | null | Unreadable {
   const cell = plain(written);
   if (NOT_MEASURED.test(cell) || isSelf(cell)) return null;

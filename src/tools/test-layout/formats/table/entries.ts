@@ -1,10 +1,16 @@
-/** What the readers of the different forms of table take and return. */
+/**
+ * The types and helpers that are shared by the parsers for the different forms of a table of
+ * round-trip times.
+ */
 import { foldedName } from '../../../../engine/internal.ts';
 import type { DecisionNote } from '../decision-notes.ts';
 import type { LatencyNotation } from './cell.ts';
 
 interface SourcePosition {
-  /** In JSON, finding the line takes a pass over the text, so read this only for a message. */
+  /**
+   * The line number in the pasted text. Read it only for an error message, because for JSON it is
+   * computed by scanning the text.
+   */
   readonly line: number;
 }
 
@@ -14,7 +20,10 @@ export interface Row extends SourcePosition {
   readonly positions?: readonly SourcePosition[];
 }
 
-/** One cell, still unparsed: a bad cell matters only if both of its sites are chosen. */
+/**
+ * One cell of the table, with its two sites. Its text is parsed later, because a bad cell matters
+ * only if the user chooses both sites.
+ */
 export interface LatencyEntry {
   readonly from: string;
   readonly to: string;
@@ -25,7 +34,10 @@ export interface LatencyEntry {
 
 export interface LatencyEntries {
   readonly entries: readonly LatencyEntry[];
-  /** The names on each axis. In a list of pairs, the first and the second of each pair. */
+  /**
+   * The site names on each axis of a matrix. For a list of pairs, `rowNames` has the first name of
+   * each pair, and `columnNames` the second.
+   */
   readonly rowNames: readonly string[];
   readonly columnNames: readonly string[];
   readonly isGrid: boolean;
@@ -38,17 +50,26 @@ export const MAX_PLACES = 1000;
 
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
 
-/** Before "DC", "site" and the like, "in" needs an article, since "IN-DC" is a site in India. */
+/**
+ * Matches a label such as "within one region". Before "DC", "site" and similar words, "in" must be
+ * followed by an article, because "IN-DC" is the name of a site in India.
+ */
 const WITHIN =
   /^(?:(?:within|inside) .|(?:in(?= (?:the|an?|one|each|any|same) |[- ]?(?:region|zone|az))|intra|same|cross|inter|between)[- ]?(?:(?:the|an?|one|each|any|same|single) )*(?:region|(?:availability )?zone|az|dc|data ?cent(?:er|re)|site|city|rack)s?(?:$|[ :(]))/i;
 
-/** India's code in capitals, as in "IN-Zone". */
+/** Matches a site name that starts with India's country code in capitals, such as "IN-Zone". */
 const INDIA = /^IN[- ]?(?:[Rr]egion|[Zz]one|REGION|ZONE|AZ|az)/;
 
-/** An invisible mark, with which a label, or a word that means "not measured", is read as a name. */
+/**
+ * An invisible character that is appended to a cell to force it to be read as a site name, even if
+ * it looks like a label or like "not measured".
+ */
 export const AS_NAME = '\u2063';
 
-/** True for a label such as "within one region" or "intra-AZ", which says where a time applies and names no site. */
+/**
+ * Returns true for a label such as "within one region" or "intra-AZ", which describes where a time
+ * applies instead of naming a site.
+ */
 export const isScope = (name: string): boolean =>
   WITHIN.test(name) && !INDIA.test(name) && !name.endsWith(AS_NAME);
 

@@ -1,4 +1,12 @@
-/** Reads a matrix, whole or a triangle, with the sites' names in its first row and column. */
+/**
+ * Parses a full or triangular matrix of round-trip times, with the site names in its first row and
+ * first column.
+ *
+ * The pasted text may also hold titles, footnotes and several tables. So the names of the rows that
+ * contain times are collected first, and a line without times that repeats those names is taken as
+ * a header. The other lines are captions, which may give the unit and direction. Rows and columns
+ * of totals or remarks are skipped and reported.
+ */
 import { cityNamed, foldedName } from '../../../../engine/internal.ts';
 import { WITHIN_SITE_MS } from '../../../model.ts';
 import { failed } from '../decision-notes.ts';
@@ -13,13 +21,15 @@ interface TableBlock {
   readonly header: readonly string[];
   readonly captions: readonly string[];
   readonly rows: Row[];
-  /** True if the header names none of the rows. */
+  /**
+   * True if the header was chosen only for its position, because it shares no name with the rows.
+   */
   readonly isHeaderGuessed: boolean;
 }
 
 const ROW_NUMBER = /^(?:#|id|index|row|(?:s[lr]?\.? ?)?no\.?)$/i;
 
-/** A column's name, without a remark such as "(one-way)" or "(s)". */
+/** Returns a column's name without a trailing remark such as "(one-way)" or "(s)". */
 const columnName = (cell: string): string =>
   cell.replace(/(?<=.) [([](?:(?:one[- ]way|rtt)(?:,? ms)?|[µμ]?s)[)\]]$/i, '');
 
@@ -28,7 +38,8 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
   const known = new Set([...labels].flatMap((name) => [foldedName(name), ...tagsOf(name).all]));
   const isLabel = (name: string): boolean =>
     known.has(foldedName(name)) || tagsOf(name).all.some((tag) => known.has(tag));
-  // A row's own name holds no remark and no unit, even if it is `Mumbai (S)`.
+  // Keep a heading unchanged if it equals a row's name. In a name such as `Mumbai (S)`, the
+  // brackets are not a remark or a unit.
   const rowNames = new Set([...labels].map(foldedName));
   const isRowName = (cell: string): boolean => rowNames.has(foldedName(cell));
   const nameOf = (cell: string): string => {
@@ -44,7 +55,8 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     const block = blocks.at(-1);
     const [first, ...others] = cells.filter(isName);
     const hasTime = cells.some(isTime);
-    // After a preamble, the header of a small triangle may name a row in its first column only.
+    // If the current header was only guessed, this row may be the real one. Check its first name
+    // too, because in a small triangular matrix that may be the only heading that matches a row.
     const mayBeHeader =
       block?.isHeaderGuessed &&
       cells[0] === '' &&
@@ -59,14 +71,15 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     if (first === undefined) continue;
     captions.push([first, ...others].filter((cell) => !isRowName(cell)).join(', '));
     const below = rows.slice(i + 1, i + 50);
-    // A header that shares no name with the rows is known only by standing directly above them.
-    const next = below.find((one) => one.cells.some(isName))?.cells ?? [];
+    // If a header shares no name with the rows, it can be recognised only by being directly above
+    // them.
+    const next = below.find((later) => later.cells.some(isName))?.cells ?? [];
     const isOnTop =
       !block && others.length > 0 && next.filter(isTime).length > (cells[0] === '' ? 0 : 1);
     const isOfOneRow = labels.size === 1 && (others.length > 0 || cells[0] === '');
     if (hasTime || !(namesRows || isOnTop || isOfOneRow)) continue;
     // If the header row is shorter than the rows below it, it was probably pasted without its empty top-left cell.
-    const isShort = below.some((one) => one.cells.length > cells.length);
+    const isShort = below.some((later) => later.cells.length > cells.length);
     const header = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(nameOf);
     columns = new Set(header.slice(1).map(foldedName));
     blocks.push({ header, captions, rows: [], isHeaderGuessed: !namesRows && !isOfOneRow });
@@ -80,7 +93,8 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     top.header.slice(1).some((name) => tagsOf(name).hasOnlyKnownParts)
   )
     return { blocks, footnotes, preamble: [] };
-  // A real header follows, so the first was part of a preamble, whose title still applies.
+  // The first header was only guessed and another follows, so the first block is a preamble. Drop
+  // it, but keep its title as a caption of the real table.
   const titled = {
     ...next,
     captions: [...top.captions.slice(0, -1), top.header[0]!, ...next.captions],
@@ -89,7 +103,10 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
   return { blocks: [titled, ...others], footnotes, preamble };
 }
 
-/** Blanks `self` where it moves from column to column: a row's name would stay in one. */
+/**
+ * Replaces `self` with `-` if it appears in different columns, where it marks the diagonal. If it
+ * always appears in the same column, it is a site's name.
+ */
 function withoutSelfMarks(rows: readonly Row[]): Row[] {
   const marked = new Set(
     rows.filter(
@@ -105,7 +122,10 @@ function withoutSelfMarks(rows: readonly Row[]): Row[] {
   );
 }
 
-/** In a table of plain numbers, the rows and columns that have only cells like `1-3`, and name no place. */
+/**
+ * Returns the names of the rows and columns that hold remarks instead of times. In a table of plain
+ * numbers, these have only cells such as `1-3`, and their name matches no site.
+ */
 function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<string>): string[] {
   const times = entries.filter(({ text }) => isTime(text));
   const numbers = times.filter(
@@ -229,7 +249,8 @@ export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntrie
     ofRows.delete(name);
     skipped.add(name);
   }
-  // A column without times is one of remarks, unless it has the name of a row or of a known place.
+  // Treat a column without any times as remarks, unless it has the name of a row or of a known
+  // place.
   const used = new Set(entries.flatMap(({ to, text }) => (isName(text) ? [to] : [])));
   const columnNames = [...headings].filter(
     (name) =>

@@ -1,4 +1,8 @@
-/** Finds the round trips in a JSON document, at any depth, and lays them out as rows. */
+/**
+ * Finds a table of round-trip times at any depth in a JSON document, and converts it to rows of
+ * cells, as if it had been pasted as text. The table can be a list of lists, a list of records, a
+ * matrix with a list of names, or a map from sites to times.
+ */
 import { LIMITS } from '../../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
@@ -13,7 +17,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 interface JsonRow {
   readonly cells: readonly unknown[];
-  /** Its path within the table. */
+  /** The row's JSON path, relative to the table. */
   readonly path?: string;
 }
 
@@ -38,7 +42,7 @@ function recordRows(records: readonly (readonly [path: string, fields: Fields])[
   return [{ cells: keys }, ...rows];
 }
 
-/** The rows of `value`, if it is itself a table. */
+/** Returns the rows of `value` if it is itself a table, and otherwise an empty list. */
 function tableRows(value: unknown): JsonRow[] {
   if (isList(value)) {
     if (value.every(isList)) return value.map((cells, at) => ({ cells, path: String(at) }));
@@ -67,7 +71,8 @@ function tableRows(value: unknown): JsonRow[] {
     const [from, to] = (isTimeValue(inner) || isStatistics(inner) ? pairIn(key) : null) ?? [];
     return from && to ? [{ from, to, time: inner, path: key }] : [];
   });
-  // A map of pairs inside a field such as `data` is found one level down.
+  // Detect an object that only wraps a map of pairs in a field such as `data`. It is not a table
+  // itself, and the caller finds the map one level down.
   const isPair = (name: string) =>
     pairIn(name)?.every((end) => pairs.length > 1 || tagsOf(end).hasOnlyKnownParts);
   const isWrapper = pairs.every(
@@ -94,7 +99,10 @@ function* tablesIn(
   }
 }
 
-/** Fields such as `"unit": "s"` and `"oneWay": true`, which say what a title would. */
+/**
+ * Turns fields such as `"unit": "s"` and `"oneWay": true` into captions, because they give the same
+ * information as a table's title.
+ */
 const captionsOf = (value: unknown): string[] =>
   Object.entries(isFields(value) ? value : {}).flatMap(([key, inner]) => {
     if (inner === true) return [key];

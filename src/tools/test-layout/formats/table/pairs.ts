@@ -1,4 +1,11 @@
-/** Reads a table with a pair of sites on each line: `Mumbai,Delhi,28` or `Mumbai ↔ Delhi | 28 ms`. */
+/**
+ * Parses a table of round-trip times that has one pair of sites on each line, such as
+ * `Mumbai,Delhi,28` or `Mumbai ↔ Delhi | 28 ms`.
+ *
+ * The columns with the sites are found from the header's words, or else guessed from the first row
+ * with a time. A matrix can look like a list of pairs, so several checks rule that out first. If
+ * several columns hold times, the parser picks the most typical statistic, such as the median.
+ */
 import { foldedName } from '../../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
@@ -8,13 +15,19 @@ import type { LatencyEntries, LatencyEntry, Row } from './entries.ts';
 import { tagsOf } from './places.ts';
 
 export const ARROW = /[↔⇄⇆⇔⟷→⇒⟶➔➜]\uFE0F?|<?[-=]{1,2}>|<>/;
-/** From the surest to the least sure, since names contain dashes too. */
+/**
+ * The separators between two site names, from the most reliable to the least. Dashes come late,
+ * because names can contain them.
+ */
 const JOINERS = [ARROW, / (?:to|se|से) /i, /[–—]| -{1,2} /, / (?:and|&|vs\.?) /i, /[/>|]/, /-/];
 const FROM = /^(?:from|source|src|origin|client|से)(?: |$)|^(?:site|region|city|dc) ?[a1]$/;
 const TO =
   /^(?:to|destination|dest|dst|target|peer|server|तक)(?: |$)|^(?:site|region|city|dc) ?[b2]$/;
 
-/** The two sites that one cell names, or null. */
+/**
+ * Splits a cell such as `Mumbai → Delhi` into its two site names. Returns null if the cell is not a
+ * pair.
+ */
 export function pairIn(cell: string): readonly string[] | null {
   for (const joiner of JOINERS) {
     const ends = cell.split(joiner).map((end) => end.trim());
@@ -27,7 +40,10 @@ const hasTime = ({ cells }: Row): boolean => cells.some(isTime);
 const columnsWhere = ({ cells }: Row, test: (cell: string) => boolean): number[] =>
   cells.flatMap((cell, at) => (test(cell) ? [at] : []));
 
-/** The columns that a header calls source and destination, or null. */
+/**
+ * Returns the indexes of the columns that a header row labels as source and destination, or null if
+ * it lacks either.
+ */
 function headedEnds({ cells }: Row): number[] | null {
   const ends = [FROM, TO].map((end) => {
     const all = cells.flatMap((cell, at) => (end.test(wordsOf(cell)) ? [at] : []));
@@ -36,7 +52,10 @@ function headedEnds({ cells }: Row): number[] | null {
   return ends.includes(-1) ? null : ends;
 }
 
-/** The one or two columns in which a row seems to name its sites, or null. */
+/**
+ * Guesses which columns of a row name the sites: two separate columns, or one column with both
+ * names. Returns null if there are none.
+ */
 function guessedEnds(row: Row): number[] | null {
   const isSite = (cell: string) => isName(cell) && /\p{L}|\.\d+\./u.test(cell) && cell !== 'to';
   const names = columnsWhere(row, isSite);
@@ -53,7 +72,10 @@ function endsIn({ cells }: Row, columns: readonly number[]): readonly string[] |
   return names.length === 1 ? pairIn(names[0]!) : names.every(isName) ? names : null;
 }
 
-/** Finds the header, if there is one, and the columns of the sites. Null if the rows are not a list of pairs. */
+/**
+ * Finds the header, if there is one, and the columns that hold the sites and the times. Returns
+ * null if the rows are not a list of pairs.
+ */
 function layoutOf(rows: readonly Row[]) {
   const headed = rows.findIndex((row) => !hasTime(row) && headedEnds(row));
   const first = rows.findIndex((row, at) => at > headed && hasTime(row) && guessedEnds(row));
@@ -69,7 +91,8 @@ function layoutOf(rows: readonly Row[]) {
   const times = new Set(pairs.flatMap((row) => columnsWhere(row, isTime)));
   const anyTimes = new Set(timed.flatMap((row) => columnsWhere(row, isTime)));
   const above = rows.slice(0, rows.indexOf(pairs[0]!));
-  // A grid may have two columns of labels too, but it has sites above its times.
+  // Rule out a matrix with two columns of labels. Unlike a list of pairs, it has site names above
+  // its times.
   const isGrid = above
     .slice(-10)
     .some(({ cells }) =>
@@ -77,7 +100,7 @@ function layoutOf(rows: readonly Row[]) {
         (cell, at) => anyTimes.has(at) && (isSite(cell) || tagsOf(cell).hasOnlyKnownParts),
       ),
     );
-  // A row of a preamble can look like a pair, and then the grid's header comes after it.
+  // Also rule out a matrix whose header comes after a preamble row that looks like a pair.
   const isGridBelow = rows
     .slice(above.length, rows.indexOf(pairs.at(-1)!))
     .some(
@@ -85,7 +108,8 @@ function layoutOf(rows: readonly Row[]) {
         !hasTime(row) &&
         row.cells.some((cell, at) => anyTimes.has(at) && !columns.includes(at) && isSite(cell)),
     );
-  // A lone `dc-a` below `dc-b` is the one cell of a triangle, not the pair of `dc` and `a`.
+  // Also rule out a triangular matrix with a single cell. There, a row `dc-a` below a heading
+  // `dc-b` is one site, and not the pair of `dc` and `a`.
   const isHyphenated = (cell = ''): boolean => /^[^ ]+-\w+$/.test(cell);
   const isOneCell =
     pairs.length === 1 &&
@@ -103,7 +127,7 @@ function layoutOf(rows: readonly Row[]) {
   return { header, columns, times: [...times], isSite, start: above.length };
 }
 
-/** Null if the rows are not a list of pairs. */
+/** Reads the rows as a list of pairs. Returns null if they are not such a list. */
 export function readPairs(rows: readonly Row[]): ResultWithNotes<LatencyEntries> | null {
   const layout = layoutOf(rows);
   if (!layout) return null;
@@ -114,7 +138,8 @@ export function readPairs(rows: readonly Row[]): ResultWithNotes<LatencyEntries>
     times.length === 1 ? times[0] : times[typicalOf(times.map((at) => head[at] ?? ''))];
   if (column === undefined)
     return failed('which-column', { line: (rows[header] ?? rows[start]!).line });
-  const [captions, skippedNames]: [string[], string[]] = [[], []];
+  const captions: string[] = [];
+  const skippedNames: string[] = [];
   const found: (Omit<LatencyEntry, 'scale'> & { readonly position: Row })[] = [];
   for (const [i, position] of rows.entries()) {
     if (i === header) continue;
@@ -135,7 +160,7 @@ export function readPairs(rows: readonly Row[]): ResultWithNotes<LatencyEntries>
     }
   }
   const heading = head[column] ?? '';
-  // A column may state the direction of each row.
+  // A row may have its own cell that says whether its time is one-way or a round trip.
   const isStated = (cell: string): boolean => /^(?:one[- _]?way|rtt|round[- _]?trip)$/i.test(cell);
   const unitColumn = head.findIndex((cell) => /^units?$/i.test(cell));
   const scale = scaleOf([

@@ -1,7 +1,13 @@
-/** Recognises a place under its other names: a former name, an airport code or a cloud region. */
+/**
+ * Recognises that different names refer to the same place, such as a city's former name, its
+ * airport code or its cloud region.
+ */
 import { cityNamed, foldedName } from '../../../../engine/internal.ts';
 
-/** Each place's names, and its regions at AWS, Google Cloud and Azure. The engine knows India's regions. */
+/**
+ * Each place's names, and its regions at AWS, Google Cloud and Azure. India's regions are not
+ * listed, because `cityNamed` already resolves them.
+ */
 const PLACES: readonly (readonly [names: string, regions?: string])[] = [
   ['Mumbai,BOM'],
   ['Delhi,DEL'],
@@ -48,7 +54,10 @@ const PLACES: readonly (readonly [names: string, regions?: string])[] = [
   ['São Paulo,Sao Paulo,GRU', 'sa-east-1,southamerica-east1,Brazil South'],
 ];
 
-/** Folds a name but keeps the hyphen before a number: AWS's us-east-1 is not Google's us-east1. */
+/**
+ * Normalises a region's name, but preserves whether there is a hyphen before its number. AWS's
+ * us-east-1 and Google's us-east1 are different places.
+ */
 const regionKey = (name: string): string => foldedName(name.replace(/(?<!us)[-_ ](?=\d)/i, '#'));
 
 const BY_NAME = new Map<string, string>();
@@ -61,7 +70,7 @@ for (const [names, regions] of PLACES) {
 
 const REGION_CODE = /\b([a-z]{2,12}(?:-[a-z]{3,12}){1,2}-?\d{1,2}(?:-?[a-z])?)\b/i;
 const PROVIDER = /\b(aws|gcp|azure|oci)\b/i;
-/** What providers put before a city, as in `Asia Pacific (Mumbai)`. */
+/** Matches the area that cloud providers put before a city, as in `Asia Pacific (Mumbai)`. */
 const AREA = /^(?:asiapacific|eu|europe|us(?:east|west)|middleeast|africa|southamerica|india)$/;
 
 export const isRegionCode = (text: string): boolean => REGION_CODE.exec(text)?.[0] === text;
@@ -71,11 +80,17 @@ const placeOf = (part: string): string | undefined =>
   BY_NAME.get(foldedName(part)) ??
   cityNamed(foldedName(part))?.name.toLowerCase();
 
-/** What a name says about its site. One site's names agree: the tags of one are all among those of the other. */
+/**
+ * A site's name, split into normalised parts called tags. Two names can refer to the same site if
+ * all tags of one name are among the tags of the other.
+ */
 export interface PlaceTags {
-  /** Its known places and regions, and the other parts of the name. */
+  /** All tags: the recognised places and regions, and any other parts of the name. */
   readonly all: readonly string[];
-  /** True if the name has no other parts, such as the `DR` of `Mumbai (DR)`. */
+  /**
+   * True if every part of the name is a recognised place or region. It is false for `Mumbai (DR)`,
+   * because of the `DR`.
+   */
   readonly hasOnlyKnownParts: boolean;
 }
 

@@ -1,4 +1,10 @@
-/** Splits a table's text into rows of cells, whatever separates them. */
+/**
+ * Splits a pasted table into rows of cells.
+ *
+ * The separator is not known in advance. So the text is split in several ways (by tabs, semicolons,
+ * commas, pipes or spaces, or as sentences), and the result with the most rows that have both a
+ * name and a time is used.
+ */
 import { csvRows } from '../../../../formats/scenario/csv-rows.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
 import { isName, isTime } from './cell.ts';
@@ -85,18 +91,27 @@ function sentenceCells(line: string): string[] {
       (ARROW.test(pair) || / (?:to|[-–—]) /.test(pair)) && !/ [\d.]+(?: ?ms)?$/.test(pair);
     if (isMarked || isSentence) return [pair, time];
   }
-  // A pair with an unreadable time is still split, so that the message can name it.
+  // Split a pair even if its time is unreadable, so that the error message can name the pair.
   return pairIn(text) ? text.split(': ') : [text];
 }
 
-/** What separates two pairs on a line: a mark after a time, or a space after its unit. */
+/**
+ * Matches the separator between two pairs on the same line: punctuation after a time, or a space
+ * after its unit.
+ */
 const NEXT_PAIR =
   /(?<=\d|\d ?m?s) ?(?:[;,|/·]|\. | and ) ?(?:and )?(?=\p{L})|(?<=\d ?m?s|[:=] ?[\d.]{1,9}) (?![mµμ]?s\b)(?=\p{L})/iu;
-/** Words before a line's first pair. They stay as a caption, since they may give the unit or the direction. */
+/**
+ * Matches the words before a line's first pair. They are kept as a caption, because they may give
+ * the unit or the direction.
+ */
 const LEAD_IN =
   /^(?:[^:]*?\b(?:between|from) |[^:]*: (?=\p{L})|(?:rtt|latency|ping|round[- ]trip)s? )/iu;
 
-/** The rows of a line that lists pairs as sentences; null unless all of it is read so. */
+/**
+ * Splits a line that lists pairs in sentence form into one row for each pair. Returns null unless
+ * the whole line can be read that way.
+ */
 function listedPairs(line: string): string[][] | null {
   if (/[\t"]/.test(line)) return null;
   const text = tidied(line).replace(/[.;,]$/, '');
@@ -125,7 +140,9 @@ function bestBy(ways: readonly Row[][], test: (row: Row) => boolean) {
 
 const isTimed = ({ cells }: Row): boolean => cells.some(isName) && cells.some(isTime);
 
-/** Splits the text in the way that yields the most rows of a name and times. */
+/**
+ * Splits the text into rows, using the separator that gives the most rows with a name and a time.
+ */
 export function rowsOf(text: string): ResultWithNotes<Row[]> {
   const sentences = text
     .split('\n')
@@ -142,6 +159,7 @@ export function rowsOf(text: string): ResultWithNotes<Row[]> {
   if (best.score > 0 && best.rows !== sentences)
     return { ok: true, value: withWholeNames(best.rows) };
   const spaced = [sentences, linedUp(text), split(text, / +(?!m?s\b)/)];
-  // Split at every space, a title with a year in it would count as one more row than the sentences have.
+  // Prefer the sentence form if it found several rows. Splitting at every space could otherwise win
+  // by one row, by taking the year in a title for a time.
   return { ok: true, value: best.score > 1 ? sentences : bestBy(spaced, isTimed).rows };
 }

@@ -1,4 +1,11 @@
-/** Decides which of a table's names mean the same site, and finds a site by any of them. */
+/**
+ * Works out which names in a table of round-trip times refer to the same site, and looks up a site
+ * by any of its names.
+ *
+ * Names are merged only if they clearly mean the same place, such as `Mumbai` and `ap-south-1`.
+ * Misspellings are never corrected. They are reported as errors, because a wrong merge would
+ * silently change the times.
+ */
 import { foldedName } from '../../../../engine/internal.ts';
 import { WITHIN_SITE_MS } from '../../../model.ts';
 import { failed } from '../decision-notes.ts';
@@ -10,11 +17,14 @@ import { agree, isWithin, tagsOf } from './places.ts';
 import type { PlaceTags } from './places.ts';
 
 export interface TableSite {
-  /** The first spelling found. */
+  /** The site's name, as it is first spelled in the table. */
   readonly name: string;
   readonly aliases: string[];
   tags: PlaceTags;
-  /** Its position among the rows and among the columns, or -1. */
+  /**
+   * The site's index among the rows (`row`) and among the columns (`column`), or -1 if it has no
+   * row or column.
+   */
   row: number;
   column: number;
   readonly entries: Map<TableSite, LatencyEntry[]>;
@@ -26,7 +36,10 @@ function addEntry(from: TableSite, to: TableSite, entry: LatencyEntry): void {
   else from.entries.set(to, [entry]);
 }
 
-/** The first time given between two sites, in either direction; 0 if there is none. */
+/**
+ * Returns the first round-trip time that the table gives for two sites, in either direction, or 0
+ * if there is none.
+ */
 const msBetween = (a: TableSite, b: TableSite): number =>
   [...(a.entries.get(b) ?? []), ...(b.entries.get(a) ?? [])]
     .map(({ text, scale }) => Number(roundTripIn(text, scale)))
@@ -37,6 +50,7 @@ const hasDiagonal = (sites: readonly TableSite[]): boolean =>
 
 const areRowAndColumn = (a: TableSite, b: TableSite): boolean => a.column < 0 && b.row < 0;
 
+/** Builds the list of sites from a table's entries, merging the names that mean the same site. */
 export function sitesOf({
   rowNames,
   columnNames,
@@ -76,9 +90,13 @@ export function sitesOf({
   return { ok: true, value: [...new Set(byName.values())] };
 }
 
-/** Maps each later name of a site to its first. A name that could mean two sites is matched to neither. */
+/**
+ * Maps each alias of a site to the entry with the site's first name. A name that could mean two
+ * different sites is not merged with either.
+ */
 function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSite, TableSite> {
-  // In a triangle without a diagonal, one site rightly has only a row, and another only a column.
+  // In a triangular matrix without a diagonal, it is normal for one site to have only a row and
+  // another only a column. Such sites are distinct if there is a time between them.
   const isTriangle = !hasDiagonal(sites) && sites.filter(({ row }) => row < 0).length === 1;
   const areSame = (a: TableSite, b: TableSite): boolean => {
     if (!agree(a.tags, b.tags)) return false;
@@ -97,19 +115,25 @@ function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSi
   return aliases;
 }
 
-/** True if two names differ by a slip of the keyboard: a letter added, dropped, changed or swapped. */
-function areSpelledAlike(one: TableSite, other: TableSite): boolean {
-  let a = foldedName(one.name);
+/**
+ * Returns true if two names differ by one typo: a letter that was added, dropped, changed or
+ * swapped.
+ */
+function areSpelledAlike(site: TableSite, other: TableSite): boolean {
+  let a = foldedName(site.name);
   let b = foldedName(other.name);
-  const isNumbered = /\d|\b[a-z]$/i.test(one.name) && a.slice(0, -1) === b.slice(0, -1);
-  if (a.length < 4 || isNumbered || (one.tags.hasOnlyKnownParts && other.tags.hasOnlyKnownParts))
+  const isNumbered = /\d|\b[a-z]$/i.test(site.name) && a.slice(0, -1) === b.slice(0, -1);
+  if (a.length < 4 || isNumbered || (site.tags.hasOnlyKnownParts && other.tags.hasOnlyKnownParts))
     return false;
   while (a !== '' && a[0] === b[0]) [a, b] = [a.slice(1), b.slice(1)];
   while (a !== '' && a.at(-1) === b.at(-1)) [a, b] = [a.slice(0, -1), b.slice(0, -1)];
   return Math.max(a.length, b.length) === 1 || (a.length === 2 && b === `${a[1]}${a[0]}`);
 }
 
-/** Finds two of the `chosen` sites that are probably one, under names that could not be matched. */
+/**
+ * Looks for two `chosen` sites that are probably the same site under names that could not be
+ * merged. Returns an error about them, or null.
+ */
 export function mismatchAmong(
   chosen: readonly TableSite[],
   all: readonly TableSite[],
@@ -135,12 +159,16 @@ export function mismatchAmong(
   return { kind, parameters: { line, a: a.name, b: b.name } };
 }
 
-/** The sites that `name` may mean: by a spelling in the table, else by code or city, else by whole words. */
+/**
+ * Returns the sites that `name` may refer to. It tries an exact spelling first, then a matching
+ * city or region code, and then whole words of the name.
+ */
 export function sitesNamed(sites: readonly TableSite[], name: string): readonly TableSite[] {
   const tags = tagsOf(name);
   const spaced = (text: string): string => ` ${wordsOf(text).replace(/[\p{P} ]+/gu, ' ')} `;
   const tests: readonly ((site: TableSite) => boolean)[] = [
-    (site) => [site.name, ...site.aliases].some((one) => foldedName(one) === foldedName(name)),
+    (site) =>
+      [site.name, ...site.aliases].some((spelling) => foldedName(spelling) === foldedName(name)),
     (site) => isWithin(tags, site.tags),
     (site) => tags.hasOnlyKnownParts && isWithin(site.tags, tags),
     (site) => spaced(site.name).includes(spaced(name)),
@@ -148,11 +176,16 @@ export function sitesNamed(sites: readonly TableSite[], name: string): readonly 
   return tests.map((test) => sites.filter(test)).find(({ length }) => length > 0) ?? [];
 }
 
-/** The names of the sites that match a search as far as it is typed, in alphabetical order. */
+/**
+ * Returns, in alphabetical order, the names of the sites that match a search query, which may be
+ * incomplete.
+ */
 export function searchSites(sites: readonly TableSite[], query: string): string[] {
   const named = new Set(sitesNamed(sites, query));
   const matches = ({ name, aliases, tags }: TableSite): boolean =>
-    [name, ...aliases, ...tags.all].some((one) => foldedName(one).includes(foldedName(query)));
+    [name, ...aliases, ...tags.all].some((spelling) =>
+      foldedName(spelling).includes(foldedName(query)),
+    );
   return sites
     .filter((site) => named.has(site) || matches(site))
     .map(({ name }) => name)

@@ -1,4 +1,11 @@
-/** Restores a table that was copied from a web page, where the browser put each cell on a line of its own. */
+/**
+ * Rebuilds a table that was copied from a web page, where the browser put each cell on a separate
+ * line.
+ *
+ * The cells are grouped into runs of a name followed by its times, and each run becomes a row. The
+ * names before the first row become the column headings. Empty cells are lost in copying, so all
+ * rows must have the same length.
+ */
 import { failed } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
 import { isName, isSelf, isTime } from './cell.ts';
@@ -11,7 +18,10 @@ interface Cell {
   readonly line: number;
 }
 
-/** The most lines that one name takes, as in a city above its region's code. */
+/**
+ * The maximum number of lines that one name can span, as when a city is written above its region
+ * code.
+ */
 const NAME_LINES = 2;
 
 export function isLoneTime({ cells }: Row): boolean {
@@ -28,12 +38,16 @@ const rowOf = (cells: readonly Cell[]): Row => ({
 const joined = ([first, second]: readonly Cell[]): Cell =>
   second ? { ...first!, text: `${first!.text} ${second.text}` } : first!;
 
-/** Joins the rows that were broken inside a name, between a city and its region's code. */
+/**
+ * Rejoins rows that were split by a line break inside a site's name, between a city and its region
+ * code.
+ */
 export function withWholeNames(rows: Row[]): Row[] {
   const whole: { cells: string[]; line: number }[] = [];
   for (const [i, { cells, line }] of rows.entries()) {
     const above = whole.at(-1)?.cells ?? [];
-    const [city = '', code = ''] = [above.at(-1), cells[0]];
+    const city = above.at(-1) ?? '';
+    const code = cells[0] ?? '';
     if (
       isRegionCode(code) &&
       isName(city) &&
@@ -44,15 +58,19 @@ export function withWholeNames(rows: Row[]): Row[] {
       for (const cell of cells.slice(1)) above.push(cell);
     } else whole.push({ cells: [...cells], line });
   }
-  // Every name is broken twice, in its row and in its column. Fewer breaks are ordinary ends of lines.
+  // Use the joined rows only if there were enough joins. If names span two lines, each is split
+  // twice, in its row and in its column. Fewer joins mean that these were ordinary line ends.
   const breaks = rows.length - whole.length;
   return breaks > rows.filter(({ cells }) => cells.some(isTime)).length + 1 ? whole : rows;
 }
 
-/** Groups the cells into runs of names, each with the values that follow it. */
+/**
+ * Groups the cells into runs. Each run has some consecutive names, and the values that follow them.
+ */
 function runsOf(rows: readonly Row[]) {
   const runs: { names: Cell[]; values: Cell[] }[] = [{ names: [], values: [] }];
-  // A site is named twice, in its row and its column. A mark on the diagonal comes once for each site.
+  // If `self` appears more than twice, it marks the diagonal. As a site's name it would appear only
+  // twice, in its row and its column.
   const marksDiagonal = rows.flatMap(({ cells }) => cells.filter(isSelf)).length > 2;
   for (const { cells, line } of rows) {
     for (const text of cells.filter(Boolean)) {
@@ -94,7 +112,8 @@ export function unstacked(rows: readonly Row[]): ResultWithNotes<Row[]> {
     first.names.length === NAME_LINES && heads.length >= NAME_LINES * width ? NAME_LINES : 1;
   const columns = heads.flatMap((_, at) => (at % size ? [] : [joined(heads.slice(at, at + size))]));
   if (columns.length === 0) return failed('no-table');
-  // Empty cells leave no trace. Only an empty diagonal, which shortens every row by one, can be put back.
+  // Empty cells are lost in copying. They can be restored only for an empty diagonal, which makes
+  // every row one cell short.
   const diagonal = columns.length === width + 1 ? columns.map(rowNamed) : [];
   const grid = [rowOf([{ ...columns[0]!, text: '' }, ...columns])];
   for (const [i, { values }] of runs.entries()) {

@@ -22,7 +22,10 @@ export function ReportView() {
   return text && <Measured text={text} view="incident" />;
 }
 
-/** Has a worker measure the run on screen for as long as the view is open. */
+/**
+ * Renders the alerts or the incident report. While it is mounted, a worker keeps measuring the run
+ * on screen.
+ */
 function Measured({
   text,
   view,

@@ -1,4 +1,7 @@
-/** Form state of the Decide panel, which compares consistency levels for the user's data centres. */
+/**
+ * The state of the form in which the user describes their data centres, so that consistency levels
+ * can be compared for them.
+ */
 import { createStore } from 'zustand/vanilla';
 import { LIMITS, cityNamed } from '../../../../engine/internal.ts';
 import { isAlike } from '../../../../formats/lesson/exercise-rules.ts';
@@ -17,12 +20,18 @@ export { tableNotes } from '../../formats/round-trip-table.ts';
 export { searchSites } from '../../formats/table/sites.ts';
 export { encodeDecision } from '../../formats/decision-link.ts';
 
-/** A pasted table with up to this many sites is imported whole; otherwise the user picks the sites. */
+/**
+ * The maximum number of sites for which a pasted table is imported whole. From a larger table, the
+ * user picks the sites.
+ */
 export const TAKEN_WHOLE = 6;
 
 export interface Draft {
   readonly file: DecisionFile;
-  /** The last pasted table of round trips. `selectedSites` lists its selected sites. */
+  /**
+   * The table of round-trip times that was pasted last. `selectedSites` lists the sites that the
+   * user selected from it.
+   */
   readonly table: RoundTripTable | null;
   readonly selectedSites: readonly string[];
   /** Why the last import (a table, file or share link) was rejected. A rejected import leaves `file` unchanged. */
@@ -36,7 +45,10 @@ const matrixOf = ({ sites, roundTripsMs }: DecisionFile): RoundTrip[][] =>
     sites.map((__, j) => (roundTripsMs ? (roundTripsMs[i]?.[j] ?? null) : 'estimate')),
   );
 
-/** The round-trip time shown between sites `i` and `j`: the mean over the directions that have one, or null. */
+/**
+ * Returns the round-trip time to show for sites `i` and `j`: the mean of the directions that have a
+ * time, or null if neither has.
+ */
 export function shownRoundTrip(file: DecisionFile, i: number, j: number): number | null {
   const known = [file.roundTripsMs?.[i]?.[j], file.roundTripsMs?.[j]?.[i]].filter(
     (ms): ms is number => typeof ms === 'number' && (ms > 0 || i === j),
@@ -44,7 +56,10 @@ export function shownRoundTrip(file: DecisionFile, i: number, j: number): number
   return known.length === 0 ? null : Number(((known[0]! + known.at(-1)!) / 2).toPrecision(12));
 }
 
-/** A site abroad has no replicas in `measured`, but keeps its own in the file. */
+/**
+ * Returns the file's sites with the replica counts from `measured`. With `keepInIndia`, a site
+ * abroad keeps its count from the file, because it was measured without replicas.
+ */
 const withReplicasOf = (measured: DecisionInput, { sites, keepInIndia }: DecisionFile) =>
   sites.map((site) => {
     const changed = measured.sites.find(({ id }) => id === site.id);
@@ -60,7 +75,10 @@ export function createDraft() {
     selectedSites: [],
     problem: null,
   }));
-  /** The form is saved and shared as it is, so it takes nothing that a file could not hold. */
+  /**
+   * Stores a new version of the form, but only if it is a valid decision file. The form is saved
+   * and shared without further checks.
+   */
   const take = (
     read: ResultWithNotes<DecisionFile>,
     more: Partial<Draft> = { table: null },
@@ -68,7 +86,9 @@ export function createDraft() {
     if (!read.ok) return store.setState({ problem: read.problem, ...more });
     const checked = parseDecisionFile(read.value);
     if (!checked.ok) return store.setState({ problem: checked.problem, ...more });
-    // Reading tidies names. The other fields keep their identity, by which an edit is told from an import.
+    // Take only the sites from the validated copy, because validation normalises their names. The
+    // other fields must keep their object identity, which `decision-storage.ts` uses to distinguish
+    // an edit from an import.
     const { sites } = checked.value;
     const file = isAlike(sites, read.value.sites) ? read.value : { ...read.value, sites };
     store.setState({ file, problem: null, ...more });
@@ -111,7 +131,10 @@ export function createDraft() {
       edit({ sites, roundTripsMs: [...rows, sites.map(() => 'estimate')] });
       store.setState({ table: null });
     },
-    /** Takes the replicas of `measured`, and any new site with the round trips that it was measured with. */
+    /**
+     * Applies a suggested change of layout to the form. It copies the replica counts from
+     * `measured`, and adds any new site with the round-trip times that were used to measure it.
+     */
     applyChange(measured: DecisionInput): void {
       const { file } = store.getState();
       const witness = measured.sites.at(-1)!;
@@ -119,7 +142,8 @@ export function createDraft() {
       const basis = measured.hoursFor && { hoursFor: measured.hoursFor };
       if (sites.some(({ id }) => id === witness.id)) return edit({ sites, ...basis });
       const known = measured.roundTripsMs.at(-1)!;
-      // A witness abroad that was left out has no measured round trip, but the file needs one.
+      // A site that was left out of the measurement, such as a witness abroad, has no round-trip
+      // time to the new site. The file needs one, so use the longest known time.
       const trips = file.sites.map(
         ({ id }) => known[measured.sites.findIndex((site) => site.id === id)] ?? Math.max(...known),
       );

@@ -1,4 +1,7 @@
-/** Keeps Decide's form in the user's work, and remembers the sites that were taken out of it. */
+/**
+ * Saves the decision form in My work, the user's list of saved items. It also remembers the sites
+ * that were removed from the form, so that they can be restored.
+ */
 import { createStore } from 'zustand/vanilla';
 import { DEFAULT_DECISION } from '../../../model.ts';
 import type { DecisionFile } from '../../../model.ts';
@@ -13,7 +16,10 @@ export interface RemovedSite {
   readonly fileBefore: DecisionFile;
 }
 
-/** Reading the text back puts its fields in one order, so that equal decisions have equal texts. */
+/**
+ * Converts a decision to a saved item. The text is parsed and serialised again to normalise the
+ * order of its fields, so that equal decisions have equal texts.
+ */
 function decisionContent(file: DecisionFile): WorkContent {
   const read = readDecisionFile(decisionText(file));
   const title = file.sites.map(({ id }) => id).join(', ');
@@ -28,7 +34,10 @@ export function readDecisionContent(text: string): WorkContent | null {
 const indexOf = ({ sites }: DecisionFile, id: string): number =>
   sites.findIndex((site) => site.id === id);
 
-/** Puts a site back. Each round trip comes from the latest form that had both its ends. */
+/**
+ * Returns the sites and round-trip times with a removed site restored. Each time comes from the
+ * most recent version of the form that had both of its sites.
+ */
 function withSite(
   file: DecisionFile,
   { id, fileBefore }: RemovedSite,
@@ -37,24 +46,32 @@ function withSite(
   const at = indexOf(fileBefore, id);
   const sites = file.sites.toSpliced(at, 0, fileBefore.sites[at]!);
   const roundTrip = (a: string, b: string) => {
-    const source = [file, ...earlier].find((one) => indexOf(one, a) >= 0 && indexOf(one, b) >= 0);
+    const source = [file, ...earlier].find(
+      (version) => indexOf(version, a) >= 0 && indexOf(version, b) >= 0,
+    );
     if (!source?.roundTripsMs) return 'estimate' as const;
     return source.roundTripsMs[indexOf(source, a)]?.[indexOf(source, b)] ?? null;
   };
   return { sites, roundTripsMs: sites.map((a) => sites.map((b) => roundTrip(a.id, b.id))) };
 }
 
-/** An edit changes one group of fields. Only a link or a file replaces them all. */
+/**
+ * Returns true if the whole form was replaced by a link or a file. An ordinary edit never changes
+ * both the prices and the sites.
+ */
 const isReplaced = (now: DecisionFile, before: DecisionFile): boolean =>
   now.prices !== before.prices && now.sites !== before.sites;
 
 export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDraft>) => {
-  /** Latest first. */
+  /** The removed sites, most recent first. */
   const removals = createStore(() => ({ all: [] as readonly RemovedSite[] }));
   let document = app.work.open();
   let isOpening = false;
   let lastTable: Draft['table'] = null;
-  /** A table is read again at each keystroke in its field, which must not make an item each time. */
+  /**
+   * True while the current item holds only an imported table. The table is parsed again on every
+   * keystroke in its field, and this flag prevents a new item from being created each time.
+   */
   let holdsOnlyTable = false;
   const switchTo = (item?: WorkItem): void => {
     document = app.work.open(item);
@@ -62,7 +79,10 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
     removals.setState({ all: [] });
     if (item) setResumed(app.storage, 'decision', item.id);
   };
-  /** Shows a saved decision, or the default one. Returns false if the item cannot be read. */
+  /**
+   * Loads a saved decision into the form, or the default decision if there is no item. Returns
+   * false if the item cannot be read.
+   */
   const open = (item?: WorkItem): boolean => {
     const read = item && readDecisionFile(item.text);
     if (read?.ok === false) return false;
@@ -90,7 +110,8 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
         holdsOnlyTable = true;
         lastTable = table;
       }
-      // The sites that a table replaces were not taken out.
+      // Record removed sites only for an ordinary edit. Sites that an imported table replaced are
+      // not offered for restoring.
       const gone =
         selectedSites === tickedBefore
           ? before.sites.filter(({ id }) => indexOf(file, id) < 0)

@@ -1,4 +1,7 @@
 import { createDraft } from './decision-draft.ts';
 
-/** Module-level, so that the form's inputs survive closing the page. */
+/**
+ * The state of the decision form. It is a module-level singleton, so that the inputs survive
+ * closing the page.
+ */
 export const draft = createDraft();

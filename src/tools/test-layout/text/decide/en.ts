@@ -6,7 +6,10 @@ type P<Name extends string> = Readonly<Record<Name, string>>;
 
 export const en = {
   survival,
-  /** Translated names of the default data centres. Empty if the language needs none. */
+  /**
+   * The translated names of the default data centres. It is empty if the language needs no
+   * translations.
+   */
   cities: {} as Readonly<Record<string, string>>,
   answers: {
     title: 'Your system',
