@@ -1,12 +1,18 @@
-/** The order of Learn. It holds only ids, so that a system's page can ask what follows without loading the lessons. */
+/**
+ * Defines the chapters of the course and the order of their items. The file holds only ids, so that
+ * a page can find the next item without loading the lessons.
+ */
 
 export interface CourseItem {
   readonly kind: 'lesson' | 'scene' | 'system' | 'databases' | 'practice' | 'interview';
-  /** Of the lesson, scene or system; for Practice, of its chapter. */
+  /** The id of the lesson, scene or system. For a `practice` item, it is the id of the chapter. */
   readonly id: string;
 }
 
-/** No puzzle is on the path, so that the main button alone leads through the course. */
+/**
+ * An item that a chapter lists. Puzzles are only ever optional, so that the learner can finish the
+ * course by pressing just the main button.
+ */
 export type ChapterItem = CourseItem | { readonly kind: 'puzzle'; readonly id: string };
 
 const lesson = (id: string): CourseItem => ({ kind: 'lesson', id });
@@ -34,7 +40,13 @@ export const INTERVIEW_QUESTIONS = [
   'proof',
 ] as const;
 
-/** Links name a chapter by its number. A question is a kind of Practice, and its topic: a lesson, perhaps with a mode, or '' for any. */
+/**
+ * The chapters in order. Links identify a chapter by its number.
+ *
+ * Each entry of `questions` is a pair of a practice question's kind and its topic. The topic is a
+ * lesson id, optionally followed by a consistency mode, or '' for any topic. `interview` is the id
+ * of the chapter's interview question.
+ */
 export const CHAPTERS = [
   {
     id: 'modes',
@@ -140,20 +152,30 @@ export const CHAPTERS = [
 
 export type CourseChapter = (typeof CHAPTERS)[number];
 
+/** All required items of the course, in order. */
 export const PATH: readonly CourseItem[] = CHAPTERS.flatMap(({ items }) => items);
 
-/** Lessons go by their bare id, as released browsers have stored them. */
+/**
+ * Returns the key under which progress on the item is stored. Lessons and scenes use their id
+ * without a prefix, because users' browsers already store them that way.
+ */
 export const nameOf = ({ kind, id }: ChapterItem): string =>
   kind === 'lesson' || kind === 'scene' ? id : `${kind}-${id}`;
 
 export const indexOnPath = (item: ChapterItem): number =>
-  PATH.findIndex((one) => nameOf(one) === nameOf(item));
+  PATH.findIndex((candidate) => nameOf(candidate) === nameOf(item));
 
-/** From 1; 0 for an item that is not on the path. */
+/**
+ * Returns the number of the item's chapter, counted from 1, or 0 if the item is not a required part
+ * of the course.
+ */
 export const chapterNumberOf = (item: CourseItem): number =>
-  CHAPTERS.findIndex(({ items }) => items.some((one) => nameOf(one) === nameOf(item))) + 1;
+  CHAPTERS.findIndex(({ items }) => items.some((candidate) => nameOf(candidate) === nameOf(item))) + 1;
 
-/** The chapter of `?learn=chapter-3` or `?practice=chapter-3`. */
+/**
+ * Returns the chapter that a query string such as `?learn=chapter-3` or `?practice=chapter-3`
+ * names.
+ */
 export function chapterIn(search: string, page: 'learn' | 'practice'): CourseChapter | undefined {
   const value = new URLSearchParams(search).get(page) ?? '';
   return CHAPTERS[Number(/^chapter-(\d)$/i.exec(value)?.[1]) - 1];

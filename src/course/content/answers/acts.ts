@@ -1,4 +1,7 @@
-/** The faults and requests of which scenes are made. Times are in seconds. */
+/**
+ * Builders for the faults and requests in scenes, which are short scripted runs on the Mumbai
+ * scenario. All times are in simulated seconds.
+ */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import {
@@ -8,23 +11,32 @@ import {
 } from '../../../engine/scenario/library/mumbai.ts';
 import type { Intervention } from '../../../engine/scenario/types.ts';
 
+/** The id of the Mumbai scenario's only service, which stores the wallet. */
 export const SERVICE = 'main';
 const key = 'wallet';
 export const HOSTS = MUMBAI_SITES.map(({ id }) => id);
+/** The two hosts south of the creek that divides Mumbai. */
 export const SOUTH = ['nariman-point', 'worli'];
 
-/** Asha's replica. Ravi asks Andheri. */
+/**
+ * The replica to which the client Asha sends her requests. The client Ravi uses the replica at
+ * Andheri.
+ */
 export const NARIMAN_POINT = 'nariman-point';
 
 export const micros = (seconds: number): Micros => Math.round(seconds * SECOND);
 
-/** `transfer` asks the leader to hand over to `host`. `takeover` promotes it without a vote. */
+/**
+ * Makes `host` the leader. With `transfer`, the current leader hands over its leadership. With
+ * `takeover`, the host is promoted without an election.
+ */
 export const promotes = (
   kind: 'transfer' | 'takeover',
   time: number,
   host: string,
 ): Intervention => ({ kind, at: micros(time), service: SERVICE, host });
 
+/** Changes the Raft membership so that all five hosts are voters. */
 export const everyoneVotes = (time: number): Intervention => ({
   kind: 'members',
   at: micros(time),
@@ -32,6 +44,7 @@ export const everyoneVotes = (time: number): Intervention => ({
   hosts: HOSTS,
 });
 
+/** Makes `client` pay `amount` rupees from the wallet. */
 export const pays = (time: number, client: string, amount = 100): Intervention => ({
   kind: 'invoke',
   at: micros(time),
@@ -39,6 +52,7 @@ export const pays = (time: number, client: string, amount = 100): Intervention =
   request: { kind: 'change', key, change: { kind: 'pay', amount } },
 });
 
+/** Makes `client` read the wallet's balance. */
 export const checks = (time: number, client: string): Intervention => ({
   kind: 'invoke',
   at: micros(time),
@@ -46,7 +60,7 @@ export const checks = (time: number, client: string): Intervention => ({
   request: { kind: 'check', key },
 });
 
-/** From then on, `client` asks `host`. */
+/** Makes `client` send its requests to `host` from `time` on. */
 export const moves = (time: number, client: string, host: string): Intervention => ({
   kind: 'move',
   at: micros(time),
@@ -60,7 +74,7 @@ export const crash = (time: number, ...hosts: string[]): Intervention[] =>
 export const restart = (time: number, ...hosts: string[]): Intervention[] =>
   hosts.map((host) => ({ kind: 'restart', at: micros(time), host }));
 
-/** The cables between `sites` and all other sites. */
+/** Cuts or repairs all cables between `sites` and the other sites. */
 export const cables = (kind: 'cut' | 'heal', time: number, ...sites: string[]): Intervention => ({
   kind,
   at: micros(time),
@@ -69,13 +83,17 @@ export const cables = (kind: 'cut' | 'heal', time: number, ...sites: string[]): 
   ),
 });
 
-/** The cables across the creek, which leave Asha with two replicas and Ravi with three. */
+/**
+ * Cuts or repairs the cables across Mumbai's creek. The cut leaves the client Asha with two
+ * replicas and the client Ravi with three.
+ */
 export const creek = (kind: 'cut' | 'heal', time: number): Intervention => ({
   kind,
   at: micros(time),
   fibres: MUMBAI_CUTS[0]!.fibres,
 });
 
+/** Drops all messages to `host`. The host's own messages are still delivered. */
 export const cannotHear = (time: number, host: string): Intervention => ({
   kind: 'block',
   at: micros(time),
@@ -92,7 +110,7 @@ export const apart = (time: number, host: string, ...others: string[]): Interven
   ]),
 });
 
-/** From then on, each of the host's fsyncs takes `seconds`. */
+/** Makes each fsync on `host` take `seconds`, from `time` on. */
 export const slowDisk = (time: number, host: string, seconds: number): Intervention => ({
   kind: 'set',
   at: micros(time),
@@ -100,13 +118,17 @@ export const slowDisk = (time: number, host: string, seconds: number): Intervent
   value: micros(seconds),
 });
 
-/** Settings that fix every election timeout, in seconds, so that the same replica stands first on every seed. */
-export function electionTimers(own: Readonly<Record<string, number>>, others: number) {
+/**
+ * Returns settings that fix every replica's election timeout, so that the same replica becomes a
+ * candidate first on every seed. `timeouts` has the timeouts of specific hosts, and `others`
+ * applies to the remaining hosts. Both are in seconds.
+ */
+export function electionTimers(timeouts: Readonly<Record<string, number>>, others: number) {
   return {
-    'raft.electionTimeoutMin': micros(Math.min(...Object.values(own))),
+    'raft.electionTimeoutMin': micros(Math.min(...Object.values(timeouts))),
     'raft.electionTimeoutMax': micros(others),
     ...Object.fromEntries(
-      HOSTS.map((host) => [`raft.start.${host}.timeout`, micros(own[host] ?? others)]),
+      HOSTS.map((host) => [`raft.start.${host}.timeout`, micros(timeouts[host] ?? others)]),
     ),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Scenes for the bugs that a course teaches: first without the bug, and then with it. Each needs settings or timing
- * that the playground's defaults lack.
+ * Scenes (short scripted runs) that demonstrate the protocol bugs that courses commonly teach. Each
+ * scene plays first without the bug and then with it. A bug shows only with particular settings or
+ * timing, which the playground's defaults do not provide.
  */
 import type { Condition } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
@@ -28,18 +29,21 @@ import type { SceneScript } from './script.ts';
 
 const FOLLOWERS = HOSTS.filter((host) => host !== NARIMAN_POINT);
 
+/** Returns a step that replays the scene with `bug` switched on in the service setting `path`. */
 const withBug = (path: string, bug: string, ...assertions: Condition[]) =>
   again({ service: { [path]: bug } }, ...assertions);
 
 export const BUG_SCENES = {
   'vote-not-persisted': {
     service: electionTimers({ [NARIMAN_POINT]: 0.5, vashi: 1.3 }, 4),
-    // With PreVote, Vashi would learn of the term from BKC before standing in it.
+    // PreVote is switched off. With it, Vashi would learn of the new term from BKC before becoming
+    // a candidate in the same term.
     off: safeguardsOffFor('vote-not-persisted'),
     shows: ['elections', 'defeats'],
     deeper: 'election',
     steps: [
-      // BKC crashes once its vote is on its way. Had it received the winner's no-op, it would refuse Vashi's older log.
+      // Crash BKC just after it has sent its vote. If BKC first received the winner's no-op entry,
+      // it would later refuse to vote for Vashi, whose log is older.
       onMap(
         0.59,
         [cables('cut', 0.4, 'andheri', 'vashi'), crash(0.55, 'bkc')],
@@ -85,14 +89,17 @@ export const BUG_SCENES = {
       withBug('raft.bug', 'log-not-persisted-before-reply', paid('asha'), sees('ravi', 600), STALE),
     ],
   },
-  // Nariman Point is the figure's S1, and Andheri its S5.
+  // This scene follows figure 8 of the Raft paper. Nariman Point plays the server S1, and Andheri
+  // plays S5.
   'commit-old-term-by-counting': {
     service: {
       ...electionTimers({ [NARIMAN_POINT]: 0.3, andheri: 0.5 }, 4),
-      // The old entry must arrive before the new leader's no-op, and not with it.
+      // Send one entry per message, so that the old entry arrives before the new leader's no-op and
+      // not together with it.
       'raft.maxEntries': 1,
     },
-    // Asha's retry reaches the re-elected leader just before it commits her first try.
+    // These times make Asha's retry reach the re-elected leader just before that leader commits her
+    // first attempt.
     settings: {
       'clients.asha.deadline': micros(1.5),
       'clients.asha.retries': 1,
@@ -109,7 +116,7 @@ export const BUG_SCENES = {
             creek('cut', 0.615),
             pays(0.7, 'asha'),
             crash(0.8, NARIMAN_POINT),
-            // Each of the next two leaders is cut off before its no-op arrives.
+            // Cut off each of the next two leaders before its no-op entry reaches the followers.
             cables('cut', 1.182, 'andheri'),
             crash(1.182, 'andheri'),
             creek('heal', 1.3),
@@ -158,7 +165,8 @@ export const BUG_SCENES = {
     ],
   },
   'lease-with-drifting-clock': {
-    // The drift and the timeouts are large, so that a payment and a read fit in the time by which the lease overruns.
+    // Use a large drift and long timeouts, so that the old leader's lease overruns for long enough
+    // to fit a payment and a read.
     settings: { 'hosts.andheri.clockDrift': -300_000 },
     service: {
       'raft.driftBound': 300_000,
@@ -184,7 +192,8 @@ export const BUG_SCENES = {
     shows: ['verdict'],
     deeper: 'two-leaders',
     steps: [
-      // An operator's request reaches every running replica, through any cut.
+      // A membership change reaches every running replica, even across a partition. So the southern
+      // replicas are crashed while the change is made, to make them miss it.
       onMap(
         3.4,
         [creek('cut', 2), crash(2, ...SOUTH), everyoneVotes(2.01), restart(2.02, ...SOUTH)],

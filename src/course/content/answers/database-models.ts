@@ -1,6 +1,7 @@
 /**
- * Our nearest models of real databases' settings. Each cuts the creek, which leaves Asha with two of the five replicas,
- * and records what its run shows.
+ * The simulated setups that come closest to the settings of real databases. Each model has a scene
+ * (a short scripted run) in which a partition leaves the client Asha with two of the five replicas.
+ * The model also lists the behaviour that this run shows.
  */
 import type { Condition } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
@@ -10,20 +11,33 @@ import { onMap, step } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 interface DatabaseModel {
+  /** How the two replicas on the minority side of the partition respond to requests. */
   readonly cutOffSide: 'refuses' | 'readsForAWhile' | 'readsOnly' | 'writesForAWhile' | 'answers';
-  /** `lostUpdates` are writes that a concurrent one overwrites, without any fault. */
+  /**
+   * The anomalies that the run shows. `lostUpdates` means that a write is overwritten by a
+   * concurrent write, even without a fault.
+   */
   readonly anomalies: 'none' | 'staleReads' | 'staleAndLost' | 'lostUpdates';
-  /** Absent if the scene cuts the leader off, or has none. */
+  /**
+   * Set if the leader is on the majority side of the partition. Absent if the leader is on the
+   * minority side, or the protocol has no leader.
+   */
   readonly leaderWith?: 'majority';
-  /** What its first step shows. The second plays the rest. */
+  /**
+   * Set if the scene's first step shows two concurrent payments instead of the partition. The
+   * second step plays the rest of the run.
+   */
   readonly opens?: 'race';
   readonly scene: SceneScript;
 }
 
-const NORTHERN = 'bkc';
+const MAJORITY_HOST = 'bkc';
 
 const CUT = onMap(2.9, [creek('cut', 2)], is('largestSide', 3));
-/** Asha reads and pays after a payment that her side has missed. */
+/**
+ * The requests during the partition. Ravi pays on the majority side. Then Asha, whose side has
+ * missed that payment, reads and pays.
+ */
 const REQUESTS = [pays(3.5, 'ravi'), checks(4, 'asha'), pays(4.5, 'asha', 200)];
 const REFUSES = [paid('ravi'), sees('asha', null), unanswered('asha')];
 const READS_ONLY = [paid('ravi'), sees('asha', 600), STALE, unanswered('asha')];
@@ -35,13 +49,16 @@ const afterRace = (...assertions: Condition[]) => [
   step(4.8, [creek('cut', 2), REQUESTS], ...REFUSES, ...assertions),
 ];
 
-/** Asynchronous replication: the only voter commits alone, and the others follow its log. */
+/**
+ * Returns Raft settings that model asynchronous replication. `host` is the only voter, so it
+ * commits alone, and the other replicas copy its log.
+ */
 const primaryAt = (host: string) => ({
   'raft.members': [host],
   'raft.reads': 'local',
   [`raft.start.${host}.elapsed`]: SECOND,
 });
-const FAILOVER = promotes('takeover', 3, NORTHERN);
+const FAILOVER = promotes('takeover', 3, MAJORITY_HOST);
 
 export const DATABASE_MODELS = {
   majority: {
@@ -55,7 +72,8 @@ export const DATABASE_MODELS = {
     scene: {
       ...LEADER_CUT_OFF,
       service: { 'raft.reads': 'lease' },
-      // The new leader answers Ravi's read alone.
+      // Add a read by Ravi, which the new leader answers under its lease without contacting a
+      // quorum.
       steps: [
         CUT,
         step(
@@ -88,7 +106,7 @@ export const DATABASE_MODELS = {
     anomalies: 'staleReads',
     leaderWith: 'majority',
     scene: {
-      service: primaryAt(NORTHERN),
+      service: primaryAt(MAJORITY_HOST),
       shows: [],
       deeper: 'match-result',
       steps: cutOff(...READS_ONLY),
@@ -122,7 +140,8 @@ export const DATABASE_MODELS = {
       deeper: 'two-leaders',
       steps: [
         CUT,
-        // A primary that counts every replica as a voter stops confirming writes, since it reaches too few of them.
+        // Model a primary that stops accepting writes: once every replica is a voter, the old
+        // primary reaches too few voters to confirm a write.
         step(
           7.7,
           [FAILOVER, REQUESTS, everyoneVotes(5), pays(6, 'asha', 50), creek('heal', 6.5)],

@@ -1,11 +1,18 @@
-/** Real databases and their settings. Their words are in `course/learn/databases/text/settings/`, and their recordings in `public/recordings/`. */
+/**
+ * Lists real databases and their consistency settings. Their descriptions are in
+ * `course/learn/databases/text/settings/`, and the recorded histories of real servers are in
+ * `public/recordings/`.
+ */
 import type { DatabaseModelId } from './database-models.ts';
 
 interface Database {
   readonly name: string;
-  /** The default comes first. Null where we have no fair model. */
+  /**
+   * Maps each setting to the simulated model that is closest to it, or to null if no model is close
+   * enough. The database's default setting comes first.
+   */
   readonly settings: Readonly<Record<string, DatabaseModelId | null>>;
-  /** Addresses by title. */
+  /** The URLs of the documentation pages that we cite, keyed by title. */
   readonly sources: Readonly<Record<string, string>>;
 }
 

@@ -1,4 +1,7 @@
-/** Scenes that are steps of a lesson, played without its bets and tasks. */
+/**
+ * Scenes (short scripted runs that answer a question) that reuse steps of an existing lesson. The
+ * steps are played without the lesson's prediction questions and exercises.
+ */
 import { CLASSIC_SCENES } from '../classics/index.ts';
 import { LESSONS } from '../lessons/index.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
@@ -17,21 +20,28 @@ import {
 } from './claims.ts';
 import { pacedOver } from './script.ts';
 
-/** A step's number, and what it has in place of its own caption, conditions or picture. */
-type Picked = readonly [
+/**
+ * A step taken from a lesson: its number, counted from 1, and optional replacements for its
+ * caption, assertions or figure.
+ */
+type PickedStep = readonly [
   number: number,
   changes?: Pick<LessonStep, 'caption' | 'assertions'> & {
     readonly figure?: LessonStep['figure'] | null;
-    /** Added to those of the step's run. */
+    /** Extra settings, which are appended to the settings of the step's run. */
     readonly settings?: Run['settings'];
   },
 ];
 
+/** A scene that consists of selected steps of a lesson. */
 export interface Excerpt {
-  /** The lesson that it is taken from. */
+  /** The id of the lesson from which the steps are taken. */
   readonly deeper: string;
+  /**
+   * The names of the scene's runs, if they are technical terms that stay English in every language.
+   */
   readonly names?: readonly string[];
-  readonly picks: readonly Picked[];
+  readonly picks: readonly PickedStep[];
 }
 
 const asserts = (...assertions: Condition[]) => ({ assertions });
@@ -225,8 +235,9 @@ export const EXCERPTS = {
   },
 } as const satisfies Readonly<Record<string, Excerpt>>;
 
+/** Builds a lesson with the given id from the steps that the excerpt picks. */
 export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson {
-  const lesson = [...LESSONS, ...CLASSIC_SCENES].find((one) => one.id === deeper)!;
+  const lesson = [...LESSONS, ...CLASSIC_SCENES].find((candidate) => candidate.id === deeper)!;
   const scenes = scenesOf(lesson);
   const steps = picks.map(([number, changes], index): LessonStep => {
     const {
@@ -245,7 +256,8 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson 
       .findLast((step) => 'mechanism' in step)?.mechanism;
     return {
       caption: caption!,
-      // The steps that are left out have acted too, so each step brings its whole run.
+      // Give each step its complete run, because the run also depends on the interventions of the
+      // steps that the excerpt skips.
       restart: true,
       run: {
         scenario,

@@ -1,4 +1,6 @@
-/** Scenes about majorities and elections. */
+/**
+ * Scenes (short scripted runs) that answer common questions about majorities and leader elections.
+ */
 import {
   NARIMAN_POINT,
   SOUTH,
@@ -30,13 +32,19 @@ import {
 import { again, onMap, step } from './script.ts';
 import type { SceneScript } from './script.ts';
 
-/** Asynchronous replication: the only voter commits alone, and the others follow its log. */
-const ALONE = { 'raft.members': [NARIMAN_POINT] };
+/**
+ * Raft settings that model asynchronous replication. The only voter commits alone, and the other
+ * replicas copy its log.
+ */
+const SINGLE_VOTER = { 'raft.members': [NARIMAN_POINT] };
 const SLOW_LEADER = {
   ...electionTimers({ bkc: 0.2, andheri: 0.3 }, 0.6),
   'raft.diskStallsLeader': true,
 };
-/** BKC leads from the start, and Andheri is the first to miss it. */
+/**
+ * Returns election timeouts with which BKC is the first leader, and Andheri is the first to time
+ * out if BKC fails. `least` is Andheri's timeout, in seconds.
+ */
 const timeouts = (least: number) => ({
   ...electionTimers({ andheri: least }, 2 * least),
   'raft.start.bkc.elapsed': micros(2 * least),
@@ -71,7 +79,8 @@ export const LEADER_SCENES = {
   'election-restriction': {
     service: electionTimers({ [NARIMAN_POINT]: 0.25, bkc: 0.35, andheri: 0.45 }, 1),
     off: ['preVote'],
-    // Asha gives up at once, so that she can pay three times.
+    // Give Asha's requests a very short deadline, so that she can send three payments in quick
+    // succession.
     settings: { 'clients.asha.deadline': micros(0.015) },
     since: 1.79,
     shows: ['elections', 'defeats', 'logs'],
@@ -239,7 +248,7 @@ export const LEADER_SCENES = {
     ],
   },
   'failover-loss': {
-    service: ALONE,
+    service: SINGLE_VOTER,
     shows: ['end'],
     deeper: 'two-leaders',
     steps: [
@@ -265,7 +274,7 @@ export const LEADER_SCENES = {
         LINEARIZABLE,
       ),
       again(
-        { service: { ...ALONE, 'raft.reads': 'local' } },
+        { service: { ...SINGLE_VOTER, 'raft.reads': 'local' } },
         paid('asha'),
         storedAt('asha', 1),
         sees('ravi', 600),

@@ -1,4 +1,9 @@
-/** Everything that a scene answers: the common questions, the safeguards, some bugs, and the databases' settings. */
+/**
+ * Lists all answers. An answer pairs a subject with a scene, which is a short scripted run that
+ * demonstrates it. The subject is a common question, a protocol safeguard, a bug, or a setting of a
+ * real database. This file also converts each answer to a lesson, so that the lesson player can
+ * play it.
+ */
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
@@ -40,13 +45,16 @@ export type AnswerSubject =
   | { readonly database: DatabaseId; readonly setting: string };
 
 export interface Answer {
-  /** Addresses hold it. */
+  /** The answer's id, which appears in URLs. */
   readonly id: string;
   readonly subject: AnswerSubject;
   readonly scene: SceneId | DatabaseModelId;
 }
 
-/** The subject's fields in the letters of an address, such as `safeguard-pre-vote` or `redis-min-replicas`. */
+/**
+ * Returns the kebab-case id of the subject's answer, such as `safeguard-pre-vote` or
+ * `redis-min-replicas`.
+ */
 export function answerIdOf(subject: AnswerSubject): string {
   if ('question' in subject) return subject.question;
   const parts =
@@ -71,31 +79,38 @@ export const ANSWERS: readonly Answer[] = [
   ),
 ];
 
+/** Returns the definition of the scene that the answer plays. */
 export const sceneNamed = ({ subject, scene }: Answer): SceneScript | Excerpt =>
   'database' in subject
     ? DATABASE_MODELS[scene as DatabaseModelId].scene
     : SCENES[scene as SceneId];
 
-export const answerAt = (id: string): Answer | undefined => ANSWERS.find((one) => one.id === id);
+export const answerAt = (id: string): Answer | undefined => ANSWERS.find((candidate) => candidate.id === id);
 
 export const lessonIdOf = ({ id }: Answer): string => ANSWER_PREFIX + id;
 
-/** The answer that a lesson of this id plays, if any. */
+/**
+ * Returns the answer that the lesson with this id plays, or undefined if the lesson is not an
+ * answer.
+ */
 export const answerOf = (lessonId: string): Answer | undefined =>
   lessonId.startsWith(ANSWER_PREFIX) ? answerAt(lessonId.slice(ANSWER_PREFIX.length)) : undefined;
 
-/** A built-in lesson is recognised by its identity, so each is made only once. */
+/**
+ * Caches each answer's lesson. Built-in lessons are recognised by object identity, so a lesson must
+ * be built only once.
+ */
 const lessons = new Map<Answer, Lesson>();
 
-export function lessonOfAnswer(one: Answer): Lesson {
-  const id = lessonIdOf(one);
-  const scene = sceneNamed(one);
-  if (!lessons.has(one))
-    lessons.set(one, 'picks' in scene ? lessonOfExcerpt(id, scene) : lessonOfScript(id, scene));
-  return lessons.get(one)!;
+export function lessonOfAnswer(source: Answer): Lesson {
+  const id = lessonIdOf(source);
+  const scene = sceneNamed(source);
+  if (!lessons.has(source))
+    lessons.set(source, 'picks' in scene ? lessonOfExcerpt(id, scene) : lessonOfScript(id, scene));
+  return lessons.get(source)!;
 }
 
-/** The real time for which its steps play. */
+/** Returns how long the subject's answer takes to play, in real seconds. */
 export function secondsOfAnswer(subject: AnswerSubject): number {
   const { steps } = lessonOfAnswer(answerAt(answerIdOf(subject))!);
   return Math.round(

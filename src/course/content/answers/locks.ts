@@ -1,4 +1,8 @@
-/** Scenes about locks. The engine has none, so a payment of the whole balance stands for one: only one client may succeed. */
+/**
+ * Scenes (short scripted runs) about distributed locks. The simulator has no locks, so taking a
+ * lock is modelled as paying the wallet's whole balance, which only one client should be able to
+ * do.
+ */
 import { NARIMAN_POINT, cables, micros, pays, promotes } from './acts.ts';
 import { LINEARIZABLE, is, leads, paid, storedAt, unanswered } from './claims.ts';
 import { again, step } from './script.ts';
@@ -9,7 +13,8 @@ const RAVI_LOCKS = pays(3.7, 'ravi', 600);
 
 export const LOCK_SCENES = {
   'lock-holders': {
-    // Asynchronous replication: the only voter commits alone.
+    // Model asynchronous replication with a single Raft voter, which commits without the other
+    // replicas.
     service: { 'raft.members': [NARIMAN_POINT] },
     leader: NARIMAN_POINT,
     off: ['checkQuorum'],

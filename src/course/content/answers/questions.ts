@@ -1,7 +1,13 @@
-/** Questions that people often ask, and the scene that shows each answer. Their words are in `text/questions/`. */
+/**
+ * The questions that people often ask about the CAP theorem and replication. Their texts are in
+ * `text/questions/`.
+ */
 import type { SceneId } from './list.ts';
 
-/** Addresses hold these ids. */
+/**
+ * Maps the id of each question to the scene (a short scripted run) that demonstrates its answer.
+ * The ids appear in URLs.
+ */
 export const QUESTIONS = {
   'partition-or-shard': 'fault',
   'during-partition': 'choice',

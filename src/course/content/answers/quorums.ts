@@ -1,18 +1,24 @@
-/** Scenes about consistency levels. */
+/**
+ * Scenes (short scripted runs) that answer common questions about consistency levels, such as
+ * QUORUM.
+ */
 import { HOSTS, SOUTH, cables, checks, crash, creek, pays, restart } from './acts.ts';
 import { STALE, storedAt, is, paid, sees, unanswered } from './claims.ts';
 import { again, step } from './script.ts';
 import type { SceneScript } from './script.ts';
 
-const at = (level: string) => ({ service: { read: level, write: level } });
+const atLevel = (level: string) => ({ service: { read: level, write: level } });
 
-/** The cut falls after the payment has read its quorum, and before its copies arrive. */
+/**
+ * A payment that is stored on only one replica. That replica is cut off after the payment has read
+ * from a quorum, but before the write reaches the other replicas.
+ */
 export const STRANDED_PAYMENT = [pays(1, 'ravi'), cables('cut', 1.06, 'andheri')];
 
 export const QUORUM_SCENES = {
   'replicas-down': {
     mode: 'tunable',
-    ...at('QUORUM'),
+    ...atLevel('QUORUM'),
     names: ['QUORUM', 'ALL'],
     shows: [],
     deeper: 'quorum',
@@ -23,7 +29,7 @@ export const QUORUM_SCENES = {
         paid('asha'),
         storedAt('asha', 3),
       ),
-      again(at('ALL'), unanswered('asha')),
+      again(atLevel('ALL'), unanswered('asha')),
     ],
   },
   'failed-write': {
@@ -48,7 +54,7 @@ export const QUORUM_SCENES = {
   },
   'write-at-one': {
     mode: 'tunable',
-    ...at('ONE'),
+    ...atLevel('ONE'),
     off: ['syncBeforeAck'],
     shows: ['end'],
     deeper: 'quorum',
@@ -70,7 +76,7 @@ export const QUORUM_SCENES = {
   },
   'quorum-levels': {
     mode: 'tunable',
-    ...at('LOCAL_QUORUM'),
+    ...atLevel('LOCAL_QUORUM'),
     settings: Object.fromEntries(
       HOSTS.map((site) => [`sites.${site}.region`, SOUTH.includes(site) ? 'south' : 'north']),
     ),
@@ -78,7 +84,7 @@ export const QUORUM_SCENES = {
     deeper: 'quorum',
     steps: [
       step(2.3, [creek('cut', 1), pays(1.8, 'asha'), pays(2, 'ravi')], paid('asha'), paid('ravi')),
-      again(at('QUORUM'), unanswered('asha'), paid('ravi')),
+      again(atLevel('QUORUM'), unanswered('asha'), paid('ravi')),
       again({ service: { write: 'EACH_QUORUM' } }, unanswered('asha'), unanswered('ravi')),
     ],
   },

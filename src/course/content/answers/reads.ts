@@ -1,4 +1,4 @@
-/** Scenes about reads from a log. */
+/** Scenes (short scripted runs) that answer common questions about reads in Raft. */
 import { SECOND } from '../../../engine/model.ts';
 import { NARIMAN_POINT, cables, checks, electionTimers, moves, pays } from './acts.ts';
 import { LINEARIZABLE, STALE, is, paid, sees } from './claims.ts';

@@ -1,4 +1,7 @@
-/** For each safeguard, a scene in which it matters: first with it, and then without. */
+/**
+ * Scenes (short scripted runs) that show why each protocol safeguard, such as PreVote, is needed.
+ * Each scene plays first with the safeguard and then without it.
+ */
 import type { Condition } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
@@ -8,6 +11,7 @@ import { STRANDED_PAYMENT } from './quorums.ts';
 import { again, step } from './script.ts';
 import type { SceneScript } from './script.ts';
 
+/** A payment that the replica at Andheri misses, because it is cut off at the time. */
 export const MISSED_PAYMENT = [
   cables('cut', 2, 'andheri'),
   pays(3, 'asha'),
@@ -30,7 +34,8 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
         atLeast('vashi.refusedVotes', 3),
         is('vashi.term', 'bkc.term'),
       ),
-      // A leader's term rises only when it steps down. Under some seeds it is then elected again.
+      // Check BKC's term to show that BKC was deposed, since a leader's term rises only after it
+      // steps down. Checking who leads would not work, because on some seeds BKC is elected again.
       without('preVote', atLeast('bkc.term', 3)),
     ],
   },
@@ -59,7 +64,8 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
       without('readIndex', leads('andheri'), sees('ravi', 600), STALE),
     ],
   },
-  // BKC is about equally far from the others, so its last heartbeat starts all their timers at once.
+  // BKC is made the leader because it is about equally far from all other replicas. Its last
+  // heartbeat therefore resets all their election timers at the same time.
   randomTimeouts: {
     leader: 'bkc',
     shows: ['elections', 'defeats'],

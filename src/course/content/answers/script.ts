@@ -1,4 +1,11 @@
-/** The short form in which a scene is written, and the lesson that it stands for. Times are in seconds. */
+/**
+ * Defines the compact format in which scenes are written, and converts a scene to a lesson. A scene
+ * is a short scripted run that answers one question.
+ *
+ * The first steps of a scene play consecutive parts of one run. A later step may replay the run
+ * from its start with a changed setup, to show what caused the result. Times in a script are in
+ * simulated seconds.
+ */
 import type { Condition, EventDetail, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
@@ -10,41 +17,59 @@ import { SERVICE, micros, promotes } from './acts.ts';
 type Settings = Readonly<Record<string, Setting['value']>>;
 type Interventions = readonly (Intervention | readonly Intervention[])[];
 
+/** The consistency mode and the settings of a scene's run. */
 export interface Setup {
   readonly mode?: Mode;
-  /** By their paths below the wallet's service, such as `raft.reads`. */
+  /**
+   * Settings of the wallet's service, keyed by their path within the service, such as `raft.reads`.
+   */
   readonly service?: Settings;
-  /** By their paths in the scenario. */
+  /** Other settings, keyed by their full path in the scenario. */
   readonly settings?: Settings;
+  /** The protocol safeguards to switch off. */
   readonly off?: readonly SafeguardId[];
 }
 
 export interface StepScript {
   readonly interventions?: Interventions;
   readonly until?: number;
-  /** Plays the scene once more with these changes. Without `interventions` or `until`, it has those of the first run. */
+  /**
+   * If set, the step replays the scene from its start with these changes. `interventions` and
+   * `until` then default to the values of the first run.
+   */
   readonly restart?: Setup;
   readonly assertions: readonly Condition[];
-  /** In place of the space-time diagram. With null, the step stays on the map. */
+  /**
+   * A view to show instead of the space-time diagram. If it is null, the step shows only the map.
+   */
   readonly mechanism?: LessonStep['mechanism'];
 }
 
 export interface SceneScript extends Setup {
-  /** The default is Mumbai. A scene about latency runs on India, because Mumbai's cables are slowed. */
+  /**
+   * The name of the scenario. The default is Mumbai. Scenes about latency use India instead,
+   * because Mumbai's cables are artificially slow.
+   */
   readonly scenario?: string;
-  /** It is made the leader at second 1, so the scene should begin at 2. */
+  /**
+   * A host to which leadership is transferred at 1 s. The scene's own events should then begin at 2
+   * s.
+   */
   readonly leader?: string;
-  /** When the diagram begins, if that is after the scene's start. */
+  /** The time at which the space-time diagram begins. The default is the start of the scene. */
   readonly since?: number;
-  /** What the diagram has besides the requests. */
+  /** The details that the space-time diagram shows in addition to the clients' requests. */
   readonly shows: readonly EventDetail[];
-  /** The names of its runs, if they are terms that stay English in every language. */
+  /**
+   * The names of the scene's runs, if they are technical terms that stay English in every language.
+   */
   readonly names?: readonly string[];
-  /** The id of the lesson that goes deeper. */
+  /** The id of the lesson that covers the topic in more depth. */
   readonly deeper: string;
   readonly steps: readonly StepScript[];
 }
 
+/** Returns a step that applies the interventions and plays the run up to the time `until`. */
 export const step = (
   until: number,
   interventions: Interventions,
@@ -55,8 +80,10 @@ export const step = (
   assertions,
 });
 
+/** Returns a step like `step`, but one that shows only the map and no space-time diagram. */
 export const onMap: typeof step = (...all) => ({ ...step(...all), mechanism: null });
 
+/** Returns a step that replays the scene from its start with the given changes. */
 export const again = (
   { interventions, until, ...change }: Setup & Pick<StepScript, 'interventions' | 'until'>,
   ...assertions: Condition[]
@@ -67,11 +94,18 @@ export const again = (
   ...(until && { until }),
 });
 
-/** A scene opens this long before its first fault or request, so that the healthy state is seen. */
+/**
+ * How long before its first fault or request a scene starts, so that the viewer sees the healthy
+ * state.
+ */
 const LEAD_IN: Micros = 100_000;
-/** The real time for which a step plays. */
+/** How long each step takes to play, in real seconds. */
 const STEP_SECONDS = 3;
 
+/**
+ * Returns a step's simulated duration, with the playback speed at which the step takes
+ * `STEP_SECONDS`.
+ */
 export const pacedOver = (duration: Micros): Pick<LessonStep, 'duration' | 'speed'> =>
   duration > 0 ? { duration, speed: duration / micros(STEP_SECONDS) } : {};
 
@@ -95,15 +129,18 @@ function runOf(script: SceneScript, change: Setup = {}): Lesson['run'] {
   return { ...written, settings: withSafeguards(run, { service: SERVICE }, off, false).settings };
 }
 
-/** Its captions have the keys `step1` and so on, and its runs `run1` and so on. */
+/**
+ * Converts a scene's script to a lesson. The captions get the text keys `step1`, `step2` and so on,
+ * and the names of the runs get `run1`, `run2` and so on.
+ */
 export function lessonOfScript(id: string, script: SceneScript): Lesson {
-  const firstRun = script.steps.filter((one) => !one.restart);
+  const firstRun = script.steps.filter((stepScript) => !stepScript.restart);
   const firstInterventions = firstRun.flatMap(({ interventions = [] }) => interventions.flat());
   const startsAt = Math.min(...firstInterventions.map(({ at }) => at)) - LEAD_IN;
-  const steps = script.steps.map((one, index): LessonStep => {
-    const { assertions, mechanism, until = firstRun.at(-1)!.until! } = one;
-    const from = one.restart || index === 0 ? startsAt : micros(script.steps[index - 1]!.until!);
-    const runCount = 1 + script.steps.slice(0, index + 1).filter((each) => each.restart).length;
+  const steps = script.steps.map((stepScript, index): LessonStep => {
+    const { assertions, mechanism, until = firstRun.at(-1)!.until! } = stepScript;
+    const from = stepScript.restart || index === 0 ? startsAt : micros(script.steps[index - 1]!.until!);
+    const runCount = 1 + script.steps.slice(0, index + 1).filter((earlier) => earlier.restart).length;
     const runs = Array.from({ length: runCount }, (_, run) => `run${run + 1}`);
     const figure = {
       kind: 'events',
@@ -113,8 +150,8 @@ export function lessonOfScript(id: string, script: SceneScript): Lesson {
     } as const;
     return {
       caption: `step${index + 1}`,
-      ...(one.restart && { restart: true, run: runOf(script, one.restart) }),
-      interventions: (one.interventions?.flat() ?? firstInterventions).map(({ at, ...act }) => ({
+      ...(stepScript.restart && { restart: true, run: runOf(script, stepScript.restart) }),
+      interventions: (stepScript.interventions?.flat() ?? firstInterventions).map(({ at, ...act }) => ({
         ...act,
         after: Math.max(0, at - from - 1),
       })),

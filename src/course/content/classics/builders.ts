@@ -1,9 +1,17 @@
+/**
+ * Helpers for writing the classic scenes, which are short lessons that reproduce well-known figures
+ * from papers and books.
+ */
+
 import { cable, ms } from '../../../engine/scenario/common.ts';
 import { mumbai } from '../../../engine/scenario/library/mumbai.ts';
 import type { Fibre, Scenario, Site } from '../../../engine/scenario/types.ts';
 import type { LessonIntervention, LessonStep } from '../../../formats/lesson/types.ts';
 
-/** A step's duration, and the speed at which playing it takes `seconds`. */
+/**
+ * Returns the timing of a step that covers `millis` of simulated time and takes `seconds` of real
+ * time to play.
+ */
 export const lasting = (
   millis: number,
   seconds: number,
@@ -12,9 +20,10 @@ export const lasting = (
   speed: millis / 1000 / seconds,
 });
 
-/** The key of the scenes that have a single register. */
+/** The key of the register, in scenes that store only one value. */
 const KEY = 'x';
 
+/** Returns the service fields that define a single register with the initial value 0. */
 export const register = (unit?: 'score') => ({
   initial: { [KEY]: 0 },
   keys: { [KEY]: { kind: 'board' as const, ...(unit && { unit }) } },
@@ -42,11 +51,14 @@ export const client = (id: string, host: string, accessMillis: number) => ({
   key: KEY,
 });
 
-/** A fibre whose latency varies by 0.2 ms, too little to reorder a scene's events. */
+/**
+ * Returns a network link with a latency of about `millis`. The latency varies by 0.2 ms, which is
+ * too little to reorder a scene's events.
+ */
 export const link = (a: string, b: string, millis: number): Fibre =>
   cable(`${a}-${b}`, a, b, ms(millis) - 100, ms(millis) + 100);
 
-/** A scenario with a host at each site, and nothing scripted. */
+/** Returns the base of a scenario, with one host at each site and no scheduled events. */
 export const scenarioOn = (name: string, sites: Site[], fibres: Fibre[]) => ({
   version: 1 as const,
   name,
@@ -59,7 +71,10 @@ export const scenarioOn = (name: string, sites: Site[], fibres: Fibre[]) => ({
   timeline: [],
 });
 
-/** Raft as its paper has it: PreVote and CheckQuorum come from the dissertation. */
+/**
+ * Settings for Raft as the original paper describes it. PreVote and CheckQuorum are off, because
+ * they come from Ongaro's later dissertation.
+ */
 export const PAPER_RAFT = { preVote: false, checkQuorum: false };
 
 type Starts = Record<string, { elapsed?: number; timeout?: number }>;
@@ -70,7 +85,7 @@ export const raftInMumbai = (name: string, { start }: { readonly start: Starts }
   services: { main: { ...mumbai.services['main']!, raft: { ...PAPER_RAFT, start } } },
 });
 
-/** The timer of a replica with this start runs out at once. */
+/** An initial timer state with which a Raft replica's election timeout expires immediately. */
 export const TIMES_OUT_FIRST = { elapsed: ms(300) };
 
 export const NORTH_TO_SOUTH = ['andheri', 'bkc', 'vashi', 'worli', 'nariman-point'];

@@ -1,4 +1,4 @@
-/** Ongaro and Ousterhout (2014), section 5.2. */
+/** Two short lessons on Raft's leader election, after Ongaro and Ousterhout (2014), section 5.2. */
 import { ms } from '../../../engine/scenario/common.ts';
 import { SEED, at } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
@@ -7,7 +7,10 @@ import { NORTH_TO_SOUTH, TIMES_OUT_FIRST, lasting, raftInMumbai } from './builde
 const votes = (from: number, span: number) =>
   ({ view: 'sequence', by: 'vote', from: ms(from), span: ms(span), rows: NORTH_TO_SOUTH }) as const;
 
-/** The timeouts are drawn at random, so the steps' lengths fit this seed. */
+/**
+ * A lesson that shows a successful election. The election timeouts are random, so the steps'
+ * durations are tuned to this seed.
+ */
 export const election: Lesson = {
   version: 1,
   id: 'election',

@@ -1,6 +1,7 @@
 /**
- * Ongaro and Ousterhout (2014), figure 8, (a) to (d). Every entry is the no-op with which a leader begins its term.
- * Fixed timeouts decide who is elected, and blocked messages how far each entry gets.
+ * Reproduces panels (a) to (d) of figure 8 in the Raft paper (Ongaro and Ousterhout, 2014). Every
+ * log entry is a no-op that a leader appends at the start of its term. Fixed timeouts decide which
+ * server is elected, and blocked messages decide which servers receive each entry.
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
@@ -16,7 +17,7 @@ const SITES = [
   { id: 'S5', lon: 72.85, lat: 19.02 },
 ];
 const HOSTS = SITES.map(({ id }) => id);
-const PATIENT = { timeout: ms(3000) };
+const LONG_TIMEOUT = { timeout: ms(3000) };
 
 const scenario: Scenario = {
   ...scenarioOn(
@@ -31,14 +32,15 @@ const scenario: Scenario = {
       ...register(),
       raft: {
         ...PAPER_RAFT,
-        // Otherwise S3 would get the entry of term 4 in the same message as that of term 2.
+        // Send one entry per message. Otherwise S3 would receive the entries of terms 2 and 4
+        // together.
         maxEntries: 1,
-        electionTimeoutMax: PATIENT.timeout,
+        electionTimeoutMax: LONG_TIMEOUT.timeout,
         start: {
           S1: { timeout: ms(200) },
-          S2: { ...PATIENT, elapsed: PATIENT.timeout },
-          S3: PATIENT,
-          S4: PATIENT,
+          S2: { ...LONG_TIMEOUT, elapsed: LONG_TIMEOUT.timeout },
+          S3: LONG_TIMEOUT,
+          S4: LONG_TIMEOUT,
           S5: { timeout: ms(300) },
         },
       },
@@ -65,7 +67,7 @@ export const figure8: Lesson = {
   run: {
     scenario,
     seed: SEED,
-    // S2 leads term 1, and commits index 1.
+    // Before the lesson starts, S2 leads term 1 and commits index 1. Restarting S2 ends that term.
     interventions: [
       { ...crash('S2'), at: ms(95) },
       { ...restart('S2'), at: ms(96) },

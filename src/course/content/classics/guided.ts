@@ -1,4 +1,8 @@
-/** The classic scenes as the course plays them: the same runs, with something to do or to predict. */
+/**
+ * The guided versions of the classic scenes (short lessons after well-known figures), which the
+ * course plays. They have the same runs, but ask the learner to trigger a step or to predict its
+ * result.
+ */
 import { CLASSIC_SCENES } from './index.ts';
 import type { Condition, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import type { CourseItem } from '../chapters.ts';
@@ -6,7 +10,10 @@ import type { CourseItem } from '../chapters.ts';
 const SUFFIX = '-guided';
 const ACTION = { gate: 'press' } as const;
 
-/** The step's own caption tells the outcome, so it becomes the result. */
+/**
+ * Returns the step fields that ask for a prediction. The step's original caption, `result`, gives
+ * away the outcome, so it is shown only after the step has played.
+ */
 const prediction = (
   result: string,
   options: Record<string, Condition[]>,
@@ -20,14 +27,20 @@ const prediction = (
 const bobSees = (value: number | null): Condition[] => [['bob.lastRead', 'is', value]];
 const REGISTER = { zero: bobSees(0), one: bobSees(1), nothing: bobSees(null) };
 
-/** The diagram shows what Bob's replicas hold, so the learner also has to judge his read. */
+/**
+ * Returns the options for predicting Bob's read. The diagram already shows the values of Bob's
+ * replicas, so the options also ask whether the read violates linearizability.
+ */
 const judgedRead = (newest: number): Record<string, Condition[]> => ({
   fresh: [...bobSees(newest), ['violations', 'is', 0]],
   allowed: [...bobSees(0), ['violations', 'is', 0]],
   violation: [...bobSees(0), ['violations', '>=', 1]],
 });
 
-/** By scene, and by the step's caption. */
+/**
+ * The fields to override in the original steps, keyed by scene id and then by the step's caption
+ * key.
+ */
 const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = {
   'match-result': {
     bob: prediction('bob', judgedRead(10)),
@@ -73,7 +86,10 @@ export const COURSE_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) =
   }),
 );
 
-/** A scene counts as the same item with and without its questions. */
+/**
+ * Returns the course item that the lesson belongs to. A scene's guided and plain versions count as
+ * the same item.
+ */
 export const itemOfLesson = ({ id }: Lesson): CourseItem => ({
   kind: 'lesson',
   id: id.replace(SUFFIX, ''),

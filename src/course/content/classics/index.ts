@@ -1,4 +1,7 @@
-/** The pictures that lecturers show, as short lessons. Share links refer to them by id. */
+/**
+ * The classic scenes: short lessons that reproduce well-known figures from papers and books. Share
+ * links refer to them by id.
+ */
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import { election, splitVote } from './elections.ts';
 import { figure8 } from './figure-8.ts';

@@ -1,4 +1,7 @@
-/** Kleppmann, "Please stop calling databases CP or AP" (2015): Bob reads from a lagging follower, after Alice. */
+/**
+ * Reproduces the football example from Kleppmann, "Please stop calling databases CP or AP" (2015).
+ * Alice reads the final score, and then Bob reads an older score from a lagging follower.
+ */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { SEED, at } from '../../../formats/lesson/builders.ts';
@@ -6,6 +9,7 @@ import type { Lesson } from '../../../formats/lesson/types.ts';
 import { client, lasting, link, read, register, scenarioOn, write } from './builders.ts';
 
 const HOSTS = ['replica-1', 'replica-2', 'replica-3'];
+/** The score 1–0, encoded as a number. */
 const ONE_NIL = 10;
 
 const scenario: Scenario = {
@@ -25,7 +29,8 @@ const scenario: Scenario = {
       ...register('score'),
       raft: {
         reads: 'local',
-        // The slow follower must not take its lag for the leader's failure.
+        // Use long election timeouts, so that the lagging follower does not conclude that the
+        // leader has failed.
         electionTimeoutMin: ms(2000),
         electionTimeoutMax: ms(4000),
         heartbeat: ms(500),

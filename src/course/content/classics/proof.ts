@@ -1,4 +1,7 @@
-/** Gilbert and Lynch (2002), theorem 1: G2 cannot tell the execution with a write at G1 from the one without. */
+/**
+ * Shows the proof of theorem 1 in Gilbert and Lynch (2002). During a partition, the replica G2
+ * cannot distinguish an execution with a write at G1 from an execution without that write.
+ */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { SEED, at, cut } from '../../../formats/lesson/builders.ts';

@@ -1,4 +1,7 @@
-/** Kleppmann, Designing Data-Intensive Applications (2017), figure 9-6: N = 3, W = 3, R = 2, and not linearizable. */
+/**
+ * Reproduces figure 9-6 of Kleppmann, Designing Data-Intensive Applications (2017): a history that
+ * is not linearizable, although the quorums overlap (N = 3, W = 3, R = 2).
+ */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { SEED, at } from '../../../formats/lesson/builders.ts';
@@ -6,7 +9,10 @@ import type { Lesson } from '../../../formats/lesson/types.ts';
 import { client, lasting, link, read, register, scenarioOn, write } from './builders.ts';
 
 const REPLICAS = ['replica-1', 'replica-2', 'replica-3'];
-/** In the book, clients ask the replicas themselves. Here each has a coordinator of its own, which keeps no data. */
+/**
+ * The clients' ids, which also name their coordinators. In the book, clients contact the replicas
+ * directly. Here each client has its own coordinator, which stores no data.
+ */
 const CLIENTS = ['writer', 'alice', 'bob'];
 
 const scenario: Scenario = {
@@ -42,7 +48,10 @@ const scenario: Scenario = {
   clients: CLIENTS.map((id) => client(id, id, 1)),
 };
 
-/** Slow enough that neither arrow meets the line of replica 2, where it would look delivered. */
+/**
+ * A write that reaches replicas 2 and 3 late. The delay is so long that, in the diagram, neither
+ * message's arrow touches replica 2's line, where it would look delivered.
+ */
 const slowWrite = [
   ...REPLICAS.slice(1).map((replica) =>
     at(0, { kind: 'set', path: `fibres.writer-${replica}.extra`, value: ms(430) }),

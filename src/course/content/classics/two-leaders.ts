@@ -1,4 +1,7 @@
-/** Ongaro and Ousterhout (2014), sections 5.1 and 5.3: a leader that is cut off stays one, but commits nothing. */
+/**
+ * Shows that a Raft leader that is cut off from the majority still considers itself the leader, but
+ * cannot commit anything. After Ongaro and Ousterhout (2014), sections 5.1 and 5.3.
+ */
 import { ms } from '../../../engine/scenario/common.ts';
 import {
   ISLAND,
@@ -15,7 +18,7 @@ import { TIMES_OUT_FIRST, lasting, raftInMumbai } from './builders.ts';
 const scenario = raftInMumbai('two-leaders', {
   start: {
     worli: TIMES_OUT_FIRST,
-    // The captions name the north's leader.
+    // Give BKC the shortest timeout, because the captions name it as the majority's new leader.
     bkc: { timeout: ms(200) },
     andheri: { timeout: ms(300) },
     vashi: { timeout: ms(300) },

@@ -1,4 +1,8 @@
-/** What each dial can be set to. runs.ts turns a position into runs; the page needs only this file. */
+/**
+ * Defines the positions of each dial. A dial is the set of controls of an interactive figure, and a
+ * position is one value for each control (axis). `runs.ts` turns a position into simulation runs.
+ * The page needs only this file.
+ */
 
 const range = (first: number, last: number, step: number): number[] =>
   Array.from({ length: (last - first) / step + 1 }, (_, index) => first + index * step);
@@ -7,8 +11,9 @@ type Axes = Readonly<Record<string, readonly (string | number)[]>>;
 type PositionOn<Own extends Axes> = { readonly [Axis in keyof Own]: Own[Axis][number] };
 
 /**
- * `stops` are the positions that make the figure's point. It opens at the first, a clicker goes through them, and paper
- * shows the one at index `printed`.
+ * Defines a dial. `stops` are the positions that best make the figure's point. The figure opens at
+ * the first stop, and a presenter's clicker steps through them. A printout shows the stop at index
+ * `printed`.
  */
 const dial = <const Own extends Axes>(
   axes: Own,
@@ -17,10 +22,13 @@ const dial = <const Own extends Axes>(
 ) => ({ axes, stops, printed });
 
 const MODES = ['ap', 'cp'] as const;
-/** Somebody who pays nothing reads the balance instead. */
+/** The amounts that a client can pay. With the amount 0, the client reads the balance instead. */
 const AMOUNTS = range(0, 400, 100);
 
-/** Times are in ms. A read's time counts from the start of the picture, and ties with no other event. */
+/**
+ * All dials by id. Times are in ms. `readAt` counts from the start of the diagram, and its values
+ * are chosen so that the read never coincides with another event.
+ */
 export const DIALS = {
   'one-copy': dial({ readAt: range(1, 171, 2) }, [{ readAt: 139 }, { readAt: 87 }, { readAt: 43 }]),
   'stale-read': dial({ mode: MODES, readAt: range(1, 171, 2) }, [
@@ -70,11 +78,13 @@ export type AnyDialPosition = PositionOn<Axes>;
 
 export const dialAxes = (id: DialId): Axes => DIALS[id].axes;
 
+/** Returns a string that identifies the position among the dial's positions. */
 export const dialKey = (id: DialId, position: AnyDialPosition): string =>
   Object.keys(dialAxes(id))
     .map((axis) => position[axis])
     .join(' ');
 
+/** Returns every combination of the values of the dial's axes. */
 export const dialPositions = (id: DialId): AnyDialPosition[] =>
   Object.entries(dialAxes(id)).reduce<AnyDialPosition[]>(
     (partial, [axis, values]) =>

@@ -1,4 +1,7 @@
-/** The runs at each position of a dial. Nothing here says how one turns out. */
+/**
+ * Defines the simulation runs for each position of a dial (the controls of an interactive figure).
+ * No outcome is written here. All outcomes come from simulating the runs.
+ */
 import {
   ISLAND,
   SEED,
@@ -27,8 +30,11 @@ import {
   withCables,
 } from './scenarios.ts';
 
-/** Stages runs on one network. Times count from `STARTS`, by which Raft has a leader. */
-const on =
+/**
+ * Returns a function that builds runs on the given scenario, from a duration in ms and a list of
+ * interventions. Times count from `STARTS`, when Raft already has a leader.
+ */
+const runBuilder =
   (scenario: Run['scenario'], mode: Mode, service: Record<string, Setting['value']> = {}) =>
   (millis: number, ...interventions: TimedLessonIntervention[]): DialRun => ({
     run: {
@@ -45,7 +51,7 @@ const on =
       ),
       engineRevision: ENGINE_REVISION,
     },
-    // `scheduled` adds 1 µs.
+    // Start 1 µs later, because `scheduled` delays each intervention by 1 µs.
     from: STARTS + 1,
     until: STARTS + ms(millis),
   });
@@ -56,19 +62,26 @@ const ASHA_READS = lessonRead('asha');
 const paysOrReads = (client: string, amount: number) =>
   amount > 0 ? lessonPayment(client, amount) : lessonRead(client);
 
-/** Ravi pays, and Asha reads once that is confirmed, but not before `earliest`. A run without her read finds these times. */
+/**
+ * Builds a run in which Ravi pays, and Asha reads as soon as the payment is confirmed, but not
+ * before the time that `earliest` returns. To find these times, it first simulates the payment
+ * alone.
+ */
 function readAfterPayment(
-  stage: ReturnType<typeof on>,
+  buildRun: ReturnType<typeof runBuilder>,
   millis: number,
   earliest: (paid: DialResult) => number = () => 0,
 ): DialRun {
   const payment = at(0, RAVI_PAYS);
-  const paid = measureRun(stage(millis / 2, payment));
+  const paid = measureRun(buildRun(millis / 2, payment));
   const after = Math.max(paid.requests[0]!.end + 1, earliest(paid));
-  return stage(millis, payment, { ...ASHA_READS, after });
+  return buildRun(millis, payment, { ...ASHA_READS, after });
 }
 
-/** The last moment at which a read of Asha's gets to her replica ahead of the payment. */
+/**
+ * Returns the latest time at which Asha can send a read that still reaches her replica before
+ * Ravi's payment does.
+ */
 function justAheadOfTheWrite({ replicas, diagram }: DialResult): number {
   const { sentAt, endsAt } = diagram.messages[0]!;
   const access = endsAt - sentAt;
@@ -76,14 +89,14 @@ function justAheadOfTheWrite({ replicas, diagram }: DialResult): number {
 }
 
 const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
-  'one-copy': ({ readAt }) => [on(ONE_COPY, 'cp')(240, at(62, RAVI_PAYS), at(readAt, ASHA_READS))],
+  'one-copy': ({ readAt }) => [runBuilder(ONE_COPY, 'cp')(240, at(62, RAVI_PAYS), at(readAt, ASHA_READS))],
 
   'stale-read': ({ mode, readAt }) => [
-    on(MANY_COPIES, mode)(240, at(36, RAVI_PAYS), at(readAt, ASHA_READS)),
+    runBuilder(MANY_COPIES, mode)(240, at(36, RAVI_PAYS), at(readAt, ASHA_READS)),
   ],
 
   payments({ mode, cables, ravi, asha }) {
-    const stage = on('mumbai', mode);
+    const buildRun = runBuilder('mumbai', mode);
     const interventions = [
       at(0, cut(ISLAND)),
       at(600, paysOrReads('ravi', ravi)),
@@ -91,8 +104,8 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
     ];
     return [
       cables === 'cut'
-        ? stage(1000, ...interventions)
-        : stage(2000, ...interventions, at(1100, heal(ISLAND))),
+        ? buildRun(1000, ...interventions)
+        : buildRun(2000, ...interventions, at(1100, heal(ISLAND))),
     ];
   },
 
@@ -103,15 +116,15 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
       ...(reply === 'none' ? [] : [at(70, { kind: 'answer', client: 'asha', ...answer })]),
       at(70, ASHA_READS),
     ];
-    // Until the reader has replied, the runs stop just before the read arrives.
+    // Until the user has chosen the replica's reply, stop both runs just before the read arrives.
     const end = reply === 'none' ? 81.9 : 110;
-    const stage = on(TWO_COPIES, 'ap');
-    return [stage(end, ...interventions), stage(end, ...interventions, at(36, RAVI_PAYS))];
+    const buildRun = runBuilder(TWO_COPIES, 'ap');
+    return [buildRun(end, ...interventions), buildRun(end, ...interventions, at(36, RAVI_PAYS))];
   },
 
-  // Raft with one voter is a primary that replicates asynchronously.
+  // Model a primary with asynchronous replication as Raft with a single voter.
   'single-leader': ({ way }) => [
-    on('mumbai', 'cp', {
+    runBuilder('mumbai', 'cp', {
       'raft.members': ['andheri'],
       ...(way === 'follower' && { 'raft.reads': 'local' }),
     })(
@@ -127,14 +140,15 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
   ],
 
   overlap: ({ write, read }) => [
-    readAfterPayment(on(SLOW_SOUTHWARDS, 'tunable', { write, read, readRepair: 'off' }), 700),
+    readAfterPayment(runBuilder(SLOW_SOUTHWARDS, 'tunable', { write, read, readRepair: 'off' }), 700),
   ],
 
   'second-read': ({ readRepair, readAt }) => [
-    on(STRICT_QUORUM, 'tunable', { readRepair })(
+    runBuilder(STRICT_QUORUM, 'tunable', { readRepair })(
       280,
       at(14, RAVI_PAYS),
-      // By now the payment has read the balance, so only its write is slow.
+      // Slow down two links only after the payment has read the balance, so that only its write is
+      // delayed.
       ...['bkc', 'nariman-point'].flatMap((host) => {
         const path = `fibres.vashi-${host}.extra`;
         return [
@@ -149,14 +163,14 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
 
   distance: ({ cable }) =>
     (['ap', 'cp'] as const).map((mode) =>
-      readAfterPayment(on(withCables(cable), mode), 200 + 10 * cable, justAheadOfTheWrite),
+      readAfterPayment(runBuilder(withCables(cable), mode), 200 + 10 * cable, justAheadOfTheWrite),
     ),
 };
 
 export const dialRuns = (id: DialId, position: AnyDialPosition): DialRun[] =>
   RUNS[id](position as never);
 
-/** The measured runs at every position, by `dialKey`. */
+/** The results of a dial's runs at every position, keyed by `dialKey`. */
 export type DialTable = Readonly<Record<string, readonly DialResult[]>>;
 
 export const measureDial = (id: DialId): DialTable =>

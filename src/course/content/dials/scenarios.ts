@@ -1,4 +1,7 @@
-/** The dials' networks. Latencies are constant, so that an outcome changes only because the dial moved. */
+/**
+ * The scenarios of the dials (interactive figures). Latencies are constant, so that an outcome
+ * changes only when the user moves a control.
+ */
 import { scenarioOn } from '../classics/builders.ts';
 import { ms } from '../../../engine/scenario/common.ts';
 import { MUMBAI_SITES, mumbai } from '../../../engine/scenario/library/mumbai.ts';
@@ -18,11 +21,17 @@ const sitesOf = (ids: readonly string[]) =>
 
 const WALLET = mumbai.services['main']!;
 
-/** Long enough for the longest cables. */
+/**
+ * The request deadline and the maximum election timeout. It is long enough for the slowest cables
+ * that a dial offers.
+ */
 const TIMEOUT = ms(2000);
 const QUIET_DYNAMO = { heartbeat: ms(250), suspectAfter: ms(5000), antiEntropyInterval: 0 };
 
-/** Replicas in a row, from Ravi's to Asha's. */
+/**
+ * Returns a scenario whose replicas form a chain, with the client Ravi at the first replica and the
+ * client Asha at the last. `cables` and `access` are latencies in ms.
+ */
 function inRow(name: string, hosts: string[], cables: readonly number[], access: number): Scenario {
   const fibres = cables.map((millis, index) => fibre(hosts[index]!, hosts[index + 1]!, millis));
   const raft = {
@@ -47,7 +56,7 @@ export const MANY_COPIES = inRow('many-copies', THREE, [42, 12], 8);
 
 const SHORT_ROW = inRow('one-copy', THREE, [20, 16], 8);
 
-/** Both phones reach one machine. */
+/** A scenario in which both clients use the same single replica. */
 export const ONE_COPY: Scenario = {
   ...SHORT_ROW,
   hosts: [{ id: 'bkc', site: 'bkc' }],
@@ -65,16 +74,22 @@ const FIVE = inRow(
   1,
 );
 
-/** Slow towards Asha and quick back, so her read can ask every replica before a write gets one cable further. */
+/**
+ * A chain of five replicas whose links are slow towards the client Asha and fast in the other
+ * direction. So her read can query every replica before Ravi's write crosses one more link.
+ */
 export const SLOW_SOUTHWARDS: Scenario = {
   ...FIVE,
-  fibres: FIVE.fibres.map((one) => ({ ...one, reverse: constant(1) })),
+  fibres: FIVE.fibres.map((original) => ({ ...original, reverse: constant(1) })),
 };
 
 const COORDINATORS = { ravi: 'vashi', asha: 'borivali', meera: 'worli' };
 const BORIVALI = { id: 'borivali', lon: 72.8567, lat: 19.2307 };
 
-/** As in the classic scene `strict-quorum`, each client has a coordinator that keeps no data. */
+/**
+ * A scenario with N = 3, W = 3 and R = 2. As in the lesson `strict-quorum`, each client has its own
+ * coordinator, which stores no data.
+ */
 export const STRICT_QUORUM: Scenario = {
   ...scenarioOn(
     'second-read',

@@ -1,10 +1,18 @@
+/**
+ * The lessons on merging concurrent writes with CRDTs (`likes`), and on stale reads at railway
+ * departure boards (`boards`).
+ */
+
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import { SEED, VALUES, at, lessonRead, cut, heal } from '../../../formats/lesson/builders.ts';
 
-const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
+const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
-/** Sets when a crowd of 20 in each of these cities starts or stops. */
+/**
+ * Returns settings that make the 20 clients with this role in each city start or stop sending
+ * requests at `millis`.
+ */
 const crowds = (role: string, cities: readonly string[], field: 'start' | 'end', millis: number) =>
   cities.flatMap((city) =>
     Array.from({ length: 20 }, (_, i) => ({
@@ -12,7 +20,10 @@ const crowds = (role: string, cities: readonly string[], field: 'start' | 'end',
       value: ms(millis),
     })),
   );
-/** The likes stop before the partition heals, so the replicas converge on an exact sum. */
+/**
+ * Settings that stop the likes before the partition heals, so that the replicas converge on an
+ * exact sum.
+ */
 const FANS_STOP = crowds('fan', ['mumbai', 'delhi', 'bengaluru'], 'end', 4800);
 const UNEVEN_DEMAND = [
   ...crowds('buyer', ['mumbai', 'delhi'], 'end', 13_300),
@@ -44,7 +55,7 @@ export const likes: Lesson = {
       mechanism: null,
       shown: { service: 'likes', key: 'likes' },
       gate: 'press',
-      interventions: [at(0, cut(APART))],
+      interventions: [at(0, cut(INTERCITY_CABLES))],
       duration: ms(4000),
     },
     {
@@ -58,7 +69,7 @@ export const likes: Lesson = {
       caption: 'repaired',
       result: 'converged',
       gate: 'press',
-      interventions: [at(0, heal(APART))],
+      interventions: [at(0, heal(INTERCITY_CABLES))],
       duration: ms(3000),
       assertions: [['agree', 'is', true]],
       figure: { kind: 'sum', title: 'sum' },
@@ -88,7 +99,7 @@ export const likes: Lesson = {
       startsAt: ms(11_500),
       run: { settings: [{ path: SEATS, value: 'counter' }] },
       shown: { service: 'seats', key: 'seats' },
-      interventions: [at(0, cut(APART))],
+      interventions: [at(0, cut(INTERCITY_CABLES))],
       duration: ms(2000),
       exercise: {
         goal: ALL_SELL_SAFELY,
@@ -114,7 +125,7 @@ export const likes: Lesson = {
     {
       caption: 'allSold',
       startsAt: ms(17_000),
-      run: { settings: SHARES, interventions: [{ kind: 'heal', at: ms(14_000), fibres: APART }] },
+      run: { settings: SHARES, interventions: [{ kind: 'heal', at: ms(14_000), fibres: INTERCITY_CABLES }] },
       assertions: ALL_SELL_SAFELY,
     },
     {
@@ -123,7 +134,7 @@ export const likes: Lesson = {
       startsAt: ms(11_500),
       run: { settings: [...SHARES, ...UNEVEN_DEMAND], interventions: [] },
       gate: 'press',
-      interventions: [at(0, cut(APART)), at(2500, heal(APART))],
+      interventions: [at(0, cut(INTERCITY_CABLES)), at(2500, heal(INTERCITY_CABLES))],
       duration: ms(5500),
     },
     {

@@ -1,3 +1,8 @@
+/**
+ * The lessons on the two choices during a partition: refusing requests (CP) and always answering
+ * (AP).
+ */
+
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
@@ -235,7 +240,9 @@ export const alwaysLesson: Lesson = {
   ],
 };
 
-/** The opening as a classroom lesson, with a prediction question before each key event. */
+/**
+ * The app's opening demo as a classroom lesson, with a prediction question before each key event.
+ */
 export const introLesson: Lesson = {
   version: 1,
   id: 'story',

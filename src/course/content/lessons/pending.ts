@@ -1,3 +1,5 @@
+/** The lesson on payments that time out with an unknown outcome, and on retrying them safely. */
+
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import {
@@ -44,13 +46,17 @@ const PAID_ONCE = [
   ['asha.confirmed', 'is', 200],
 ] as const;
 
-/** Asha taps once. Her phone sends the payment again by itself, after the repair. */
+/**
+ * A run in which Asha pays once and the reply is lost. Her phone retries the payment automatically
+ * after the partition heals.
+ */
 const REPLY_LOST = { interventions: PAYS_TWICE.interventions.slice(0, -1), duration: ms(4000) };
 const phoneRetries = (id: 'new' | 'same'): LessonStep => ({
   ...REPLY_LOST,
   restart: true,
   gate: 'press',
-  // The cut has been watched in slow motion already, and the point is in the figure that follows.
+  // Play at normal speed. The learner has already seen this partition in slow motion, and the
+  // figure after the step makes the point.
   speed: 1,
   run: {
     settings: [
@@ -76,7 +82,8 @@ export const pendingLesson: Lesson = {
     {
       caption: 'tap',
       mechanism: null,
-      // The payment is due just before the cut, so the fault's window would leave it out.
+      // Measure from time 0. By default only requests during the fault count, and the payment
+      // starts just before the fault.
       shown: { service: 'main', key: 'wallet', window: { since: 0 } },
       gate: 'press',
       interventions: cutAfter(15),

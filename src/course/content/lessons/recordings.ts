@@ -3,7 +3,10 @@ import type { Lesson } from '../../../formats/lesson/types.ts';
 
 const { run, startsAt } = LESSONS.find(({ id }) => id === 'story')!;
 
-/** A talk's steps on real databases. Their recordings take the stage, so the run stays out of sight. */
+/**
+ * The part of a lecture that covers real databases. Its steps show recorded histories of real
+ * servers, so the lesson's simulated run is never visible.
+ */
 export const RECORDINGS_LESSON: Lesson = {
   version: 1,
   id: 'recordings',

@@ -1,3 +1,8 @@
+/**
+ * The lessons on why a crash cannot be told from a partition (`down`), and on why no algorithm can
+ * beat the CAP theorem (`beat`).
+ */
+
 import { CITY_ACCESS, cable, ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
@@ -15,13 +20,13 @@ import {
 } from '../../../formats/lesson/builders.ts';
 import { replayed } from './replayed.ts';
 
-const ASHAS = 'nariman-point';
+const ASHAS_HOST = 'nariman-point';
 const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];
 const MAJORITY = ['worli', 'bkc', 'vashi'];
 
-const ASHAS_IS_DOWN = [`${ASHAS}.value`, 'is', null] as const;
+const ASHAS_HOST_IS_DOWN = [`${ASHAS_HOST}.value`, 'is', null] as const;
 
-/** Every cable of BKC, the leader. */
+/** All cables that end at BKC, the site of the leader. */
 const LEADERS_CABLES = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'sion-panvel-bridge'];
 
 const BOTH_SIDES_PAY = {
@@ -63,7 +68,7 @@ export const down: Lesson = {
       restart: true,
       gate: 'press',
       interventions: [
-        at(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS]) }),
+        at(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS_HOST]) }),
         at(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(1500),
@@ -78,7 +83,7 @@ export const down: Lesson = {
       restart: true,
       gate: 'press',
       interventions: [
-        at(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS, host]) }),
+        at(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS_HOST, host]) }),
         at(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(2300),
@@ -108,14 +113,15 @@ export const down: Lesson = {
         },
         notes: [{ if: [['largestSide', '<=', 2], unanswered('asha')], caption: 'noMajority' }],
         misses: [
-          { if: [['largestSide', '>=', 3], ASHAS_IS_DOWN], caption: 'ownReplica' },
+          { if: [['largestSide', '>=', 3], ASHAS_HOST_IS_DOWN], caption: 'ownReplica' },
           { if: [['largestSide', '>=', 3], unanswered('asha')], caption: 'noLeaderYet' },
           { if: [['largestSide', '>=', 3]], caption: 'stillMajority' },
           { if: [['largestSide', '<=', 2]], caption: 'nowPay' },
         ],
-        // Stopping Asha's own replica fails her payment too, but leaves a majority.
+        // Also offer to crash Asha's own replica. This is a wrong answer: her payment fails, but a
+        // majority remains.
         buttons: [
-          ...[...MAJORITY, ASHAS].map((host) => ({ kind: 'crash', host }) as const),
+          ...[...MAJORITY, ASHAS_HOST].map((host) => ({ kind: 'crash', host }) as const),
           lessonPayment('asha', 100),
         ],
       },
@@ -196,7 +202,7 @@ const twoCities: Scenario = {
   timeline: [],
 };
 
-const SOME = ['correctPairs', '>=', 1] as const;
+const HAS_CORRECT_PAIR = ['correctPairs', '>=', 1] as const;
 
 const WORLDS = { kind: 'paths', title: 'worlds', runs: ['first', 'second'] } as const;
 
@@ -236,13 +242,13 @@ export const beat: Lesson = {
       bet: {
         question: 'canYou',
         options: [
-          { label: 'ifItWaits', if: [SOME, ['largestSide', '>=', 2]], feedback: 'asLongAs' },
-          { label: 'ifIGuess', if: [SOME, ['largestSide', '<=', 1]], feedback: 'bothWorlds' },
+          { label: 'ifItWaits', if: [HAS_CORRECT_PAIR, ['largestSide', '>=', 2]], feedback: 'asLongAs' },
+          { label: 'ifIGuess', if: [HAS_CORRECT_PAIR, ['largestSide', '<=', 1]], feedback: 'bothWorlds' },
           { label: 'no', if: [['correctPairs', 'is', 0]], explanation: 'bothWorlds' },
         ],
       },
     },
-    { caption: 'choose', exercise: { goal: [SOME], allowed: [], capProof: true } },
+    { caption: 'choose', exercise: { goal: [HAS_CORRECT_PAIR], allowed: [], capProof: true } },
     {
       caption: 'afterwards',
       ...replayed({

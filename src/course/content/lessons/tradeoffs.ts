@@ -1,3 +1,8 @@
+/**
+ * The lessons on the latency cost of consistency (`sunny`), on quorum sizes (`quorum`), and on why
+ * a quorum is not a lock (`lock`).
+ */
+
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
@@ -19,7 +24,10 @@ const LINEARIZABLE = ['violations', 'is', 0] as const;
 
 const LATENCY = { kind: 'latency', title: 'latency', runs: ['ap', 'cp'] } as const;
 
-/** They stop early, so that the followers have caught up with the leader when the step ends. */
+/**
+ * Settings for the background clients. The clients stop early, so that the followers have caught up
+ * with the leader when the step ends.
+ */
 const CUSTOMERS = [
   { path: 'crowd.size', value: 12 },
   { path: 'crowd.end', value: ms(6500) },
@@ -72,7 +80,8 @@ export const sunny: Lesson = {
       caption: 'quicker',
       mechanism: LANES,
       restart: true,
-      // This exercise can be set as homework, and the answers that students have stored are runs on Mumbai.
+      // Keep this exercise on the Mumbai scenario. It can be set as homework, and students' saved
+      // answers are runs on Mumbai.
       run: { scenario: 'mumbai', settings: [] },
       shown: { service: 'main', key: 'wallet' },
       exercise: {
@@ -203,7 +212,7 @@ export const quorum: Lesson = {
   ],
 };
 
-const AT_ONCE = [at(0, lessonPayment('asha', 400)), at(0, lessonPayment('ravi', 300))];
+const CONCURRENT_PAYMENTS = [at(0, lessonPayment('asha', 400)), at(0, lessonPayment('ravi', 300))];
 
 /** Settings for Paxos (SERIAL). Client deadlines are raised, because the proposer that loses the race must retry. */
 const SERIAL = [
@@ -233,7 +242,7 @@ export const lock: Lesson = {
       caption: 'sameInstant',
       restart: true,
       gate: 'press',
-      interventions: AT_ONCE,
+      interventions: CONCURRENT_PAYMENTS,
       duration: ms(400),
       figure: { kind: 'quorums', title: 'atOnce' },
       bet: {
@@ -275,7 +284,7 @@ export const lock: Lesson = {
       restart: true,
       run: { mode: 'tunable', settings: SERIAL },
       gate: 'press',
-      interventions: AT_ONCE,
+      interventions: CONCURRENT_PAYMENTS,
       duration: ms(2000),
     },
     {

@@ -1,4 +1,7 @@
-/** The stories: runs of the whiteboard with captions, as short lessons. Share links refer to them by id. */
+/**
+ * Defines the whiteboard's stories. A story is a short lesson in which messages are delivered one
+ * at a time, in a scripted order. Share links refer to the stories by id.
+ */
 import type { Condition, Lesson } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import { STEP, ADD, read, write } from '../../../whiteboard/model.ts';
@@ -11,15 +14,21 @@ const confirmed = (client: string): Condition => [`${client}.outcome`, 'is', 'ok
 const VIOLATION: Condition = ['violations', '>=', 1];
 const LINEARIZABLE: Condition = ['violations', 'is', 0];
 
-/** Cuts Asha and Worli off from the other lanes. */
+/**
+ * Returns a move that cuts the client Asha and the replica Worli off from the clients and replicas
+ * in `others`.
+ */
 const cutFrom = (...others: string[]) =>
   move({
     kind: 'cut',
     fibres: ['asha', 'worli'].flatMap((lane) => others.map((other) => `${lane}-${other}`)),
   });
 
-/** Under Tunable a client asks the replicas itself. These hear it, in this order. */
-const heardBy = (kind: 'copy' | 'request', client: string, ...replicas: string[]) => [
+/**
+ * Returns the moves in which `client` sends a write (`copy`) or a read (`request`), and `replicas`
+ * receive it in the given order. In the tunable mode, a client contacts the replicas directly.
+ */
+const deliveredTo = (kind: 'copy' | 'request', client: string, ...replicas: string[]) => [
   ask(client, kind === 'copy' ? write() : read()),
   ...replicas.map((replica) => deliver(kind, [client, replica], client)),
 ];
@@ -35,9 +44,9 @@ const SCRIPTS = {
   'board-quorum-read': {
     settings: { mode: 'tunable', write: 3 },
     steps: {
-      write: [heardBy('copy', 'asha', 'worli'), holds('worli', 1), holds('bkc', 0)],
-      ravi: [heardBy('request', 'ravi', 'worli', 'bkc'), sees('ravi', 1), LINEARIZABLE],
-      meera: [heardBy('request', 'meera', 'bkc', 'vashi'), sees('meera', 0), VIOLATION],
+      write: [deliveredTo('copy', 'asha', 'worli'), holds('worli', 1), holds('bkc', 0)],
+      ravi: [deliveredTo('request', 'ravi', 'worli', 'bkc'), sees('ravi', 1), LINEARIZABLE],
+      meera: [deliveredTo('request', 'meera', 'bkc', 'vashi'), sees('meera', 0), VIOLATION],
     },
   },
   'board-match-result': {
@@ -85,8 +94,8 @@ const SCRIPTS = {
   'board-read-repair': {
     settings: { mode: 'tunable', readRepair: 'async', clients: 2 },
     steps: {
-      write: [heardBy('copy', 'asha', 'worli', 'bkc'), confirmed('asha'), holds('vashi', 0)],
-      read: [heardBy('request', 'ravi', 'bkc', 'vashi'), sees('ravi', 1), holds('vashi', 0)],
+      write: [deliveredTo('copy', 'asha', 'worli', 'bkc'), confirmed('asha'), holds('vashi', 0)],
+      read: [deliveredTo('request', 'ravi', 'bkc', 'vashi'), sees('ravi', 1), holds('vashi', 0)],
       repair: [[deliver('repair', ['ravi', 'vashi'])], holds('vashi', 1), LINEARIZABLE],
     },
   },
@@ -139,18 +148,25 @@ export const STORIES: readonly Lesson[] = Object.entries<StoryScript>(SCRIPTS).m
   lessonOfStory(id, script),
 );
 
-/** The classic scenes that tell the same story. Learn and Search list only these. */
+/**
+ * Maps a classic scene (a lesson after a well-known figure) to the story that shows the same
+ * events. The Learn page and the search list only the scene, to avoid duplicates.
+ */
 export const STORY_OF_SCENE: Readonly<Record<string, StoryId>> = {
   proof: 'board-proof',
   'strict-quorum': 'board-quorum-read',
   'match-result': 'board-match-result',
 };
 
+/** The stories that do not duplicate a classic scene. */
 export const LISTED_STORIES = STORIES.filter(
   ({ id }) => !Object.values<string>(STORY_OF_SCENE).includes(id),
 );
 
-/** The scenes of the common questions that are about an order of messages. */
+/**
+ * Maps the scene that answers a common question to a matching story. It covers only questions whose
+ * answer depends on the order of messages.
+ */
 export const STORY_OF_ANSWER: Readonly<Record<string, StoryId>> = {
   staleFollower: 'board-match-result',
   catchesUp: 'board-match-result',

@@ -1,4 +1,8 @@
-/** Makes a lesson of a whiteboard's steps. It simulates nothing, so a test checks that the board makes the same run. */
+/**
+ * Converts a story, which is a scripted sequence of whiteboard steps, to a lesson. The conversion
+ * does not simulate anything, so a test checks that playing the same steps on the whiteboard
+ * produces the same run.
+ */
 import type { Condition, Lesson, LessonIntervention } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -14,24 +18,31 @@ import {
 } from '../../../whiteboard/model.ts';
 import type { BoardSettings } from '../../../whiteboard/model.ts';
 
-/** One step of a board. */
+/** One step on the whiteboard, such as sending a request or delivering a message. */
 export interface Move {
   readonly interventions: readonly LessonIntervention[];
+  /** The delivery of the reply, which follows shortly after the interventions. */
   readonly reply?: LessonIntervention;
-  /** For a timer: the first step at or after its deadline. */
+  /**
+   * The time of the move, if it fires a timer. It is the time of the first whiteboard step at or
+   * after the timer's deadline.
+   */
   readonly at?: Micros;
 }
 
 export interface StoryScript {
   readonly settings: Partial<BoardSettings>;
   readonly key?: string;
-  /** By the key of their caption. */
+  /** The moves and assertions of each lesson step, keyed by the text key of the step's caption. */
   readonly steps: Readonly<Record<string, readonly [readonly Move[], ...Condition[]]>>;
 }
 
 export const move = (...interventions: LessonIntervention[]): Move => ({ interventions });
 
-/** Without a `host`, the client asks the one that it asked last. */
+/**
+ * Returns a move in which `client` sends a request to `host`. If `host` is omitted, the client uses
+ * the same host as before.
+ */
 export const ask = (client: string, request: ClientRequest, host?: string): Move =>
   move(...(host ? [{ kind: 'move', client, host } as const] : []), {
     kind: 'invoke',
@@ -45,7 +56,10 @@ const REPLIES: Partial<Record<MessageName['class'], MessageName['class']>> = {
   vote: 'vote',
 };
 
-/** Delivers a message, and then its reply. `client` and `operation` name the request that it serves. */
+/**
+ * Returns a move that delivers a message and then its reply. `client` and `operation` identify the
+ * client request to which the message belongs.
+ */
 export function deliver(
   kind: MessageName['class'],
   [from, to]: [string, string],
@@ -65,7 +79,7 @@ export function deliver(
   };
 }
 
-/** The real time for which each move plays. */
+/** How long each move takes to play, in real seconds. */
 const MOVE_SECONDS = 0.4;
 
 export function lessonOfStory(id: string, { settings, key = 'x', steps }: StoryScript): Lesson {
@@ -75,9 +89,9 @@ export function lessonOfStory(id: string, { settings, key = 'x', steps }: StoryS
   const written = Object.entries(steps).map(([caption, [moves, ...assertions]], index, all) => {
     const start = moves[0]?.at ?? next;
     next = start + moves.length * STEP;
-    const interventions = moves.flatMap(({ interventions: own, reply }, at) => [
-      ...own.map((one) => ({ ...one, after: at * STEP })),
-      ...(reply ? [{ ...reply, after: at * STEP + SUBSTEP }] : []),
+    const interventions = moves.flatMap(({ interventions: own, reply }, position) => [
+      ...own.map((intervention) => ({ ...intervention, after: position * STEP })),
+      ...(reply ? [{ ...reply, after: position * STEP + SUBSTEP }] : []),
     ]);
     return {
       caption,

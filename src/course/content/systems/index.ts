@@ -1,4 +1,7 @@
-/** Importing this file registers the systems with the engine. package.json lists it under `sideEffects`. */
+/**
+ * Lists the built-in systems, which are scenarios modelled on real services. Importing this file
+ * registers them with the engine, so package.json lists the file under `sideEffects`.
+ */
 import { registerSystems } from '../../../engine/run/built-in.ts';
 import { ADAPTIVE } from './adaptive/index.ts';
 import { BANK } from './bank/index.ts';
@@ -46,5 +49,8 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   NETWORK_TIERS,
 ];
 
-/** The scenarios of the playground and of the systems, in the order in which links number them. */
+/**
+ * All built-in scenarios, both the playground's and the systems'. Share links identify a scenario
+ * by its position in this list.
+ */
 export const BUILT_IN = registerSystems(BUILT_IN_SYSTEMS);

@@ -1,4 +1,7 @@
-/** Texts of the classic scenes. `credit` names the source that a scene follows. */
+/**
+ * Texts of the classic scenes, which are short lessons that reproduce well-known figures. `credit`
+ * names the paper or book of the figure.
+ */
 
 const RAFT =
   'After Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014)';
@@ -120,7 +123,7 @@ const BOB_READS = {
   nothing: 'No answer',
 };
 
-/** The scenes with the questions that the course asks in them. */
+/** Texts of the scenes' guided versions, which add prediction questions. */
 export const guided = {
   'match-result-guided': {
     ...en['match-result'],

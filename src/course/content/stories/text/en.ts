@@ -1,4 +1,7 @@
-/** Texts of the stories. `setup` stands above the diagram, and `credit` names the source that a story follows. */
+/**
+ * Texts of the whiteboard's stories (short scripted lessons). `setup` is shown above the diagram,
+ * and `credit` names the paper or book on which a story is based.
+ */
 
 const DDIA = 'After Kleppmann, “Designing Data-Intensive Applications” (2017), figure';
 const PRIMARY = 'Worli is the primary, and replication is asynchronous';

@@ -6,7 +6,9 @@ import type { ClientSettings, Scenario, Setting } from '../../../../engine/scena
 /** Length of each of the three load phases, which have 52, 80 and 120 clients. The load then returns to 52. */
 const BUSY = ms(12_000);
 export const PEAK = 2 * BUSY;
+/** The time at which the peak ends and the additional clients leave. */
 export const CLOSING = 3 * BUSY;
+/** The number of clients that are active for the whole run. */
 export const REGULARS = 52;
 const WHEN_BUSY = 80;
 const AT_PEAK = 120;
@@ -42,6 +44,7 @@ export const SHOPPERS = Array.from({ length: AT_PEAK }, (_, index): ClientSettin
 
 const at = <Level extends string>(level: Level) => ({ read: level, write: level });
 
+/** Returns a setting for one field of the shop's adaptive policy. */
 export const policy = (field: string, value: Setting['value']): Setting => ({
   path: `services.shop.policy.${field}`,
   value,

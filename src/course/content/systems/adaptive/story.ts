@@ -20,7 +20,10 @@ export const STORY_READINGS: Readings = {
   'delhi-lately': { ...READINGS.answered, site: 'delhi', last: ms(500) },
 };
 
-/** All demos are equally long, so that the rows of a table count the same requests. */
+/**
+ * Builds a demo that lasts 10 s. All demos are equally long, so that the rows of a results table
+ * count the same requests.
+ */
 const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
   id,
   strategy,
@@ -37,13 +40,16 @@ const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   mechanism: { ...LOAD, id },
 });
 
-/** The caption waits until the picture has requests to show. */
-const DELHI_UNHEARD: DemoStep[] = [
+/**
+ * Demo steps that drop Delhi's outgoing messages. The caption is delayed until the diagram has some
+ * requests to show.
+ */
+const BLOCK_FROM_DELHI: DemoStep[] = [
   { action: { kind: 'block', pairs: FROM_DELHI } },
   { wait: ms(300), caption: 'say.one-way' },
 ];
 const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
-  ...demo(id, strategy, [...DELHI_UNHEARD, ...steps]),
+  ...demo(id, strategy, [...BLOCK_FROM_DELHI, ...steps]),
   chapter: 'one-way',
   from: ms(1500),
   mechanism: { view: 'lanes', by: 'time', id: 'one-way', from: 'partition' },
@@ -64,7 +70,8 @@ const PREDICTION = predict(
 
 export const STORY: SystemStory = {
   exercise: {
-    // THREE loads a server so nearly to its limit that the outcome depends on the seed.
+    // THREE is not offered, because it loads a server so close to its limit that the outcome
+    // depends on the seed.
     options: ['ALL', 'QUORUM', 'TWO', 'ONE'].map((level) => ({
       id: level.toLowerCase(),
       strategy: 'quorum',

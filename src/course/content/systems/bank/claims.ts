@@ -80,7 +80,7 @@ export const READINGS = {
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
 /** Builds one `Claim` per row, stating that the row's metric is in the row's range at time `at`, in seconds. */
-const about = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
+const claimsFor = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
       `${variant}-${strategy}-${reading}`,
@@ -90,25 +90,25 @@ const about = (variant: string, strategy: string, at: number, ...rows: Row[]): C
     ),
   );
 
-const AUTOMATIC: Row = ['rto', [7800, 8500]];
+const AUTOMATIC_RECOVERY_TIME: Row = ['rto', [7800, 8500]];
 
 export const CLAIMS: Claim[] = [
   // About 25 payments are lost: there are 50 a second, and the standby last received the log 0.5 s before the crash.
-  ...about('site-lost', 'async', 20, ['median', [9, 14]], ['lost', [12, 40]], ['rpo', [350, 550]]),
+  ...claimsFor('site-lost', 'async', 20, ['median', [9, 14]], ['lost', [12, 40]], ['rpo', [350, 550]]),
   // Recovery takes 8 s: 5 s to detect the failure, and 3 s for the standby to take over.
-  ...about('site-lost', 'async', 20, AUTOMATIC),
-  ...about('site-lost', 'sync', 20, ['median', [37, 50]], ['lost', 0], AUTOMATIC),
+  ...claimsFor('site-lost', 'async', 20, AUTOMATIC_RECOVERY_TIME),
+  ...claimsFor('site-lost', 'sync', 20, ['median', [37, 50]], ['lost', 0], AUTOMATIC_RECOVERY_TIME),
   // The recovery time (`rto`, in ms) is one Raft election, 0.4 to 0.8 s, or twice that after a split vote.
-  ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
-  ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
+  ...claimsFor('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
+  ...claimsFor('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
   // Expect 1,250 to 1,300 unanswered payments, give or take 20: 50 per second for the 25 s partition, plus up to 1 s
   // for an election.
-  ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
+  ...claimsFor('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
   // About 250 payments are lost: the primary acknowledges 25 a second for 10 s without replicating, then crashes.
-  ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
+  ...claimsFor('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
   // Expect about 675 lost payments: 625 that the old primary accepts during the partition, and 50 not yet replicated
   // when it starts. The standby confirms about 425: 25 a second for 17 s after taking over.
-  ...about(
+  ...claimsFor(
     'partition',
     'async',
     37,
@@ -118,15 +118,15 @@ export const CLAIMS: Claim[] = [
   ),
   // The isolated primary stays available with async replication. With majority quorums, it is unavailable for the full
   // 10 s.
-  ...about('partition', 'async', 34, ['rto-mumbai', 0]),
-  ...about('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
+  ...claimsFor('partition', 'async', 34, ['rto-mumbai', 0]),
+  ...claimsFor('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
   // Synchronous replication prevents split brain: an isolated primary acknowledges no writes and steps down.
-  ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
-  ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
+  ...claimsFor('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
+  ...claimsFor('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
   // During a planned switchover, a payment takes at most 200 ms. Forwarding takes 40 ms, a redirect adds 28 ms, and
   // waiting for the Raft membership change adds 132 ms.
-  ...about('drill', 'async', 22, ['slowest', [40, 200]]),
+  ...claimsFor('drill', 'async', 22, ['slowest', [40, 200]]),
   // The slow standby handles only 20 of the 50 payments per second, which caps availability at about 40%.
-  ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),
-  ...about('site-lost-old', 'async', 30, ['last-availability', [0, 0.45]]),
+  ...claimsFor('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),
+  ...claimsFor('site-lost-old', 'async', 30, ['last-availability', [0, 0.45]]),
 ];

@@ -1,4 +1,7 @@
-/** A bank with its primary in Mumbai, and a standby in Hyderabad that takes over if Mumbai goes silent. */
+/**
+ * A bank with its primary in Mumbai, and a standby in Hyderabad that takes over if it stops
+ * receiving messages from Mumbai.
+ */
 import { SECOND } from '../../../../engine/model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../../../engine/scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../../../engine/scenario/types.ts';
@@ -49,6 +52,10 @@ const set = (path: string, value: Setting['value']): Setting => ({
   value,
 });
 
+/**
+ * Returns the settings with which the standby starts a failover after `seconds` without a message
+ * from the primary.
+ */
 export const failoverAfter = (seconds: number): Setting[] => [
   set('policy.rules.failover.when.silentAfter', seconds * SECOND),
 ];

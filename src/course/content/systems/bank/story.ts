@@ -7,13 +7,16 @@ import type { Action, SystemStory, Demo, DemoStep } from '../../../../engine/sys
 import { JOINT, MUMBAI_CABLES } from './scenario.ts';
 
 const FROM = 5 * SECOND;
-/** Mumbai stops halfway between two shipments of its log. */
-const FAULT = ms(500);
+/**
+ * The time from a demo's start to its fault. The fault falls halfway between two log shipments from
+ * Mumbai to the standby.
+ */
+const FAULT_DELAY = ms(500);
 
 export const STORY_READINGS: Readings = {
   'at-risk': { measure: 'atRisk', unit: 'count' },
   'joint-payments': { measure: 'ok', manual: true, unit: 'count' },
-  reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT, unit: 'count' },
+  reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT_DELAY, unit: 'count' },
 };
 
 const pays = (client: string): Action => ({
@@ -33,19 +36,20 @@ const demo = (id: string, strategy: string, steps: DemoStep[]): Demo => ({
 const failover = (id: string): Demo =>
   demo(id, id, [
     { after: ms(300), action: pays('asha') },
-    // A follower applies a payment only when it hears that it is committed.
-    { after: FAULT - ms(10), caption: `demo.${id}.1` },
-    { after: FAULT, action: { kind: 'crash', host: 'mumbai' }, caption: 'say.crash' },
+    // Show the caption as late as possible, because a follower applies a payment only once it
+    // learns that the payment is committed.
+    { after: FAULT_DELAY - ms(10), caption: `demo.${id}.1` },
+    { after: FAULT_DELAY, action: { kind: 'crash', host: 'mumbai' }, caption: 'say.crash' },
     on(`demo.${id}.3`, ['reopened', '>=', 20]),
   ]);
 
 const partition = (id: string, strategy: string, ...more: DemoStep[]): Demo => ({
   ...demo(id, strategy, [
-    { after: FAULT, action: { kind: 'cut', fibres: MUMBAI_CABLES }, caption: 'say.cut' },
+    { after: FAULT_DELAY, action: { kind: 'cut', fibres: MUMBAI_CABLES }, caption: 'say.cut' },
     on(`demo.${id}.2`, ['reopened', '>=', 1]),
     { after: 10 * SECOND, action: pays('asha') },
     { wait: ms(500), action: pays('ravi') },
-    // By now a follower's board shows Ravi's payment too.
+    // Delay the caption until the follower's label on the map also shows Ravi's payment.
     { wait: ms(300), caption: `demo.${id}.3` },
     ...more,
   ]),

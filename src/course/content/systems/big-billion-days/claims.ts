@@ -19,7 +19,7 @@ const pay = (from: number, to: number) => ({
 });
 const share = (from: number, to: number) =>
   ({ measure: 'availability', ...pay(from, to), unit: 'share' }) as const;
-const untold = (from: number) =>
+const chargedWithoutReply = (from: number) =>
   ({ measure: 'posted', outcome: 'unknown', ...pay(from, 180), unit: 'count' }) as const;
 
 export const READINGS = {
@@ -27,13 +27,13 @@ export const READINGS = {
   'first-hour': share(0, 60),
   'second-hour': share(60, 120),
   'let-in': share(5, 180),
-  'untold-in-3-hours': untold(0),
+  'untold-in-3-hours': chargedWithoutReply(0),
   'charged-twice': { measure: 'repeatedDebits', service: 'pay', unit: 'count', price: 200 },
   promised: { measure: 'amount', service: 'stock', outcome: 'ok', unit: 'count' },
   left: { measure: 'stored', service: 'stock', unit: 'count' },
 } as const satisfies Readings;
 
-const on = (strategy: string, variant: string | null, until: number) => {
+const claimBuilder = (strategy: string, variant: string | null, until: number) => {
   const claim = claimsOn<typeof READINGS>({ strategy, ...(variant && { variant }) });
   const name = variant ? `${strategy}-${variant}` : strategy;
   return (reading: keyof typeof READINGS, range: Parameters<typeof claim>[2]) =>
@@ -42,9 +42,9 @@ const on = (strategy: string, variant: string | null, until: number) => {
 
 /** An upper bound above any run's request count, for ranges that mean "at least". */
 const ANY = 20_000;
-const story = on('story', null, 181);
-const handsOff = on('hands-off', null, 181);
-const roomFirst = on('room-first', null, 181);
+const story = claimBuilder('story', null, 181);
+const handsOff = claimBuilder('hands-off', null, 181);
+const roomFirst = claimBuilder('room-first', null, 181);
 
 export const CLAIMS = [
   handsOff('paid-in-3-hours', [1000, 5000]),
@@ -65,10 +65,10 @@ export const CLAIMS = [
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),
   // Count double charges at second 59 of the sale, just before the payment service switches to AP.
-  on('story', 'new-id', 59)('charged-twice', [10, ANY]),
-  on('story', 'remedies', 70)('charged-twice', 0),
+  claimBuilder('story', 'new-id', 59)('charged-twice', [10, ANY]),
+  claimBuilder('story', 'remedies', 70)('charged-twice', 0),
   // A CRDT counter loses no sale, but the stock goes negative because cities sell the same items at once.
-  on('story', 'remedies', 70)('left', [-40, -1]),
-  on('room-first', 'new-id', 15)('charged-twice', [0, 100]),
-  on('room-first', 'remedies', 15)('charged-twice', 0),
+  claimBuilder('story', 'remedies', 70)('left', [-40, -1]),
+  claimBuilder('room-first', 'new-id', 15)('charged-twice', [0, 100]),
+  claimBuilder('room-first', 'remedies', 15)('charged-twice', 0),
 ];

@@ -11,9 +11,13 @@ import type {
   Setting,
 } from '../../../../engine/scenario/types.ts';
 
-/** The moment `count` seconds into the sale, which opens 30 s into the run. */
+/**
+ * Returns the simulated time `count` seconds after the sale opens. The sale opens 30 s into the
+ * run.
+ */
 export const saleSecond = (count: number): Micros => ms(30_000 + count * 1000);
 
+/** The number of items in stock when the sale opens. */
 export const PIECES = 2500;
 const CITIES = ['mumbai', 'delhi', 'bengaluru'];
 const SERVICES = ['pay', 'stock'] as const;
@@ -60,7 +64,7 @@ const customers = (name: string, of: string, keyOf: (n: number) => string, amoun
     },
   }));
 
-const takenBack = (off: boolean, ...ids: string[]): Setting[] =>
+const setEventsOff = (off: boolean, ...ids: string[]): Setting[] =>
   ids.map((id) => ({ path: `timeline.${id}.off`, value: off }));
 const SWITCHES = ['stock-to-ap', 'pay-to-ap', 'pay-to-cp'];
 
@@ -69,6 +73,7 @@ export const tapAgain = (id: 'same' | 'new'): Setting[] => [
   { path: 'services.pay.retry.backoff', value: [ms(100)] },
   { path: 'services.pay.retry.id', value: id },
 ];
+/** Settings that make the stock counter a CRDT, so that concurrent sales are merged. */
 export const MERGED_STOCK: Setting[] = [{ path: 'services.stock.keys.deal.join', value: 'merge' }];
 
 const by = 'operator';
@@ -122,10 +127,10 @@ export const bigBillionDays: Scenario = {
     },
   ],
   strategies: {
-    story: takenBack(false, ...SWITCHES, 'room'),
-    'hands-off': takenBack(true, ...SWITCHES, 'room'),
+    story: setEventsOff(false, ...SWITCHES, 'room'),
+    'hands-off': setEventsOff(true, ...SWITCHES, 'room'),
     'room-first': [
-      ...takenBack(true, ...SWITCHES),
+      ...setEventsOff(true, ...SWITCHES),
       { path: 'timeline.room.at', value: saleSecond(5) },
     ],
   },

@@ -5,18 +5,20 @@ import { lasting, on, predict } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { saleSecond, tapAgain } from './scenario.ts';
 
-const lately = (service: string) =>
+const recentAvailability = (service: string) =>
   ({ measure: 'availability', service, last: ms(10_000), unit: 'share' }) as const;
 
 export const STORY_READINGS: Readings = {
-  'stock-lately': lately('stock'),
-  'pay-lately': lately('pay'),
+  'stock-lately': recentAvailability('stock'),
+  'pay-lately': recentAvailability('pay'),
   'buyers-unanswered': { measure: 'unanswered', service: 'stock', unit: 'count' },
   'buyers-timed-out': { measure: 'requests', service: 'stock', outcome: 'unknown', unit: 'count' },
   'buyers-waiting': { measure: 'waiting', service: 'stock', unit: 'count' },
 };
 
-/** Moves one of the operator's decisions to the opening of the sale. */
+/**
+ * Returns a demo step that moves one of the operator's scheduled actions to the start of the sale.
+ */
 const atOpening = (decision: string): DemoStep => ({
   action: {
     kind: 'settings',
@@ -24,7 +26,10 @@ const atOpening = (decision: string): DemoStep => ({
   },
 });
 
-/** The demos of a chapter are equally long, so that their rows count the same customers. */
+/**
+ * Builds a demo of the sale's first 40 s. These demos are equally long, so that their rows in the
+ * results table count the same customers.
+ */
 const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,

@@ -80,6 +80,7 @@ const cell = (partition: string): Variant => ({
     { ...writes('kabir', 'pay', 50), at: ms(1500) },
   ],
 });
+/** The time at which each cell of the grid of consistency levels and partitions is measured. */
 export const CELLS_MEASURED_AT = ms(2000);
 
 const fiveTimes = (kind: 'pay' | 'set', amount: number, from: number): Intervention[] =>
@@ -99,12 +100,12 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   },
 };
 
-const on = (variant: string, strategy: string) => claimsOn<typeof READINGS>({ variant, strategy });
+const claimBuilder = (variant: string, strategy: string) => claimsOn<typeof READINGS>({ variant, strategy });
 
 const CELLS = STRATEGIES.flatMap((level) =>
   PARTITIONS.flatMap((partition, column) =>
     (['mumbai', 'delhi'] as const).map((city) =>
-      on(partition, level)(
+      claimBuilder(partition, level)(
         `${level}-${partition}-${city}`,
         `${city}-answered`,
         Number((ANSWERED[level]?.[column] ?? BOTH).includes(city)),
@@ -122,24 +123,24 @@ export const CLAIMS = [
 
   // A write takes 3 ms plus the round trip to the farthest replica it waits for. Round trips are 2.4 ms locally, 42.4
   // ms to Delhi and 52.4 ms to Bengaluru.
-  on('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
-  on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
-  on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),
-  on('no-rival', 'each-quorum')('each-quorum-write', 'write-p50', [52, 59], WRITTEN),
+  claimBuilder('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
+  claimBuilder('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
+  claimBuilder('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),
+  claimBuilder('no-rival', 'each-quorum')('each-quorum-write', 'write-p50', [52, 59], WRITTEN),
   // A Paxos (SERIAL) payment takes four round trips, so it is about four times as slow as a QUORUM write.
-  on('no-rival', 'serial')('serial-payment', 'payment-p50', [165, 185], PAID),
-  on('no-rival', 'local-serial')('local-serial-payment', 'payment-p50', [11, 17], PAID),
+  claimBuilder('no-rival', 'serial')('serial-payment', 'payment-p50', [165, 185], PAID),
+  claimBuilder('no-rival', 'local-serial')('local-serial-payment', 'payment-p50', [11, 17], PAID),
 
-  on('wallets', 'quorum')('quorum-double-spends', 'double-spends', [5, 45]),
-  on('wallets', 'serial')('serial-double-spends', 'double-spends', 0),
-  on('wallets', 'serial')('serial-violations', 'violations', 0),
-  on('wallets', 'serial')('serial-answered', 'all-answered', [0.95, 1]),
-  on('wallets', 'local-serial')('local-serial-double-spends', 'double-spends', [3, 35]),
-  on('local-wallets', 'local-serial')('one-city-double-spends', 'double-spends', 0),
+  claimBuilder('wallets', 'quorum')('quorum-double-spends', 'double-spends', [5, 45]),
+  claimBuilder('wallets', 'serial')('serial-double-spends', 'double-spends', 0),
+  claimBuilder('wallets', 'serial')('serial-violations', 'violations', 0),
+  claimBuilder('wallets', 'serial')('serial-answered', 'all-answered', [0.95, 1]),
+  claimBuilder('wallets', 'local-serial')('local-serial-double-spends', 'double-spends', [3, 35]),
+  claimBuilder('local-wallets', 'local-serial')('one-city-double-spends', 'double-spends', 0),
 
-  on('wallets-delhi-off', 'serial')('serial-cut-delhi', 'delhi-in-partition', 0),
-  on('wallets-delhi-off', 'serial')('serial-cut-south', 'south-in-partition', [0.93, 1]),
-  on('wallets-delhi-off', 'serial')('serial-cut-double-spends', 'double-spends', 0),
-  on('wallets-delhi-off', 'local-serial')('local-serial-cut-answered', 'all-answered', 1),
-  on('wallets-delhi-off', 'local-serial')('local-serial-cut-lost', 'never-debited', [5000, 8000]),
+  claimBuilder('wallets-delhi-off', 'serial')('serial-cut-delhi', 'delhi-in-partition', 0),
+  claimBuilder('wallets-delhi-off', 'serial')('serial-cut-south', 'south-in-partition', [0.93, 1]),
+  claimBuilder('wallets-delhi-off', 'serial')('serial-cut-double-spends', 'double-spends', 0),
+  claimBuilder('wallets-delhi-off', 'local-serial')('local-serial-cut-answered', 'all-answered', 1),
+  claimBuilder('wallets-delhi-off', 'local-serial')('local-serial-cut-lost', 'never-debited', [5000, 8000]),
 ];

@@ -73,6 +73,7 @@ const customers = CUSTOMERS.map(({ id, site, host, shared }): ClientSettings => 
   },
 }));
 
+/** Settings that make the background clients send payments from 2 s to 57 s. */
 export const CUSTOMERS_PAY: Setting[] = CUSTOMERS.flatMap(({ id }) => [
   { path: `clients.${id}.workload.start`, value: ms(2000) },
   { path: `clients.${id}.workload.end`, value: ms(57_000) },

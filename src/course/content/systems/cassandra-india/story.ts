@@ -31,14 +31,20 @@ export const ORDER: Mechanism = { view: 'order', large: true, span: ms(500) };
 const ONE_PAID: Condition = ['paid', '>=', 300];
 const BOTH_PAID: Condition = ['paid', '>=', 700];
 
-/** Meera and Kabir pay ₹700 in all from one wallet of ₹600, at the same instant. */
+/**
+ * Returns demo steps in which the clients Meera and Kabir pay at the same instant, ₹700 in total,
+ * from one wallet of ₹600.
+ */
 const bothPay = (wait: number): DemoStep[] => [
   { wait, action: writes('meera', 'pay', 400) },
   { wait: 0, action: writes('kabir', 'pay', 300) },
   { wait: ms(1), caption: 'say.both-pay' },
 ];
 
-/** The level is explained after `firstRound`, when the picture has a round to show. */
+/**
+ * Builds a demo of two concurrent payments at one consistency level. The caption that explains the
+ * level is delayed by `firstRound`, so that the diagram already shows one round of messages.
+ */
 const race = (strategy: string, firstRound: number, ...steps: DemoStep[]): Demo => ({
   id: strategy,
   strategy,

@@ -16,6 +16,10 @@ export const metres = (time: Reading): NamedReading => ({
   of: [time, 3600 / TRACK.speed],
   unit: 'metres',
 });
+/**
+ * Returns a metric for how many metres a rider's displayed position lags behind the real position,
+ * at the given percentile of reads.
+ */
 export const behind = (percentile: number, filter: Filter) =>
   metres({ measure: 'valueAge', percentile, ...filter });
 
@@ -59,14 +63,14 @@ export const READINGS = {
   },
 } satisfies Readings;
 
-const under = (strategy: string, variant = 'partition') =>
+const claimBuilder = (strategy: string, variant = 'partition') =>
   claimsOn<typeof READINGS>({ variant, strategy });
-const clock = under('clock');
-const logical = under('logical');
-const sequence = under('sequence');
-const majority = under('majority');
-const skew = under('clock', 'skew');
-const rain = under('clock', 'rain');
+const clock = claimBuilder('clock');
+const logical = claimBuilder('logical');
+const sequence = claimBuilder('sequence');
+const majority = claimBuilder('majority');
+const skew = claimBuilder('clock', 'skew');
+const rain = claimBuilder('clock', 'rain');
 const atHeal = { at: HEAL.at };
 const soonAfter = { at: ms(80_000) };
 

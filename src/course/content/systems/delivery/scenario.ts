@@ -64,6 +64,7 @@ const RIDES = [
 ];
 export const RIDERS = RIDES.map(({ rider }) => rider.id);
 
+/** Returns settings that make the rider send a position every `seconds`. */
 export const sendsEvery = (rider: string, seconds: number): Setting[] =>
   ['gapMin', 'gapMax'].map((gap) => ({
     path: `clients.${rider}.workload.${gap}`,
@@ -94,7 +95,7 @@ export const STORM = {
   duration: ms(100_000),
 } satisfies Intervention;
 
-const BARE_CLOCK = 'services.positions.dynamo.rawTimestamps';
+const RAW_TIMESTAMPS_PATH = 'services.positions.dynamo.rawTimestamps';
 
 export const delivery: Scenario = {
   version: 1,
@@ -118,8 +119,8 @@ export const delivery: Scenario = {
   timeline: [HANDOVER],
   invariants: [{ name: 'linearizable', guaranteedIn: ['cp'] }],
   strategies: {
-    clock: [{ path: BARE_CLOCK, value: true }],
-    logical: [{ path: BARE_CLOCK, value: false }],
+    clock: [{ path: RAW_TIMESTAMPS_PATH, value: true }],
+    logical: [{ path: RAW_TIMESTAMPS_PATH, value: false }],
     sequence: [{ path: 'services.positions.keys.ride.join', value: 'greatest' }],
     majority: [{ path: 'services.positions.mode', value: 'cp' }],
   },

@@ -11,7 +11,8 @@ const asha = { client: TRACK.watcher };
 
 export const STORY_READINGS: Readings = {
   'stale-reads': { measure: 'staleReads', ...asha, unit: 'count' },
-  // A position is stored as the time at which Imran was there.
+  // A position is stored as the time at which the rider was there. So the current time minus the
+  // last value read is the age of the displayed position.
   'behind-now': metres({
     op: 'minus',
     of: [
@@ -25,7 +26,8 @@ export const STORY_READINGS: Readings = {
 };
 
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
-  // Only Imran and Asha are active, so that every count on the page is theirs.
+  // Only the rider Imran and the customer Asha are active, so that the page's counts cover only
+  // their requests.
   'one-ride': {
     settings: ['rider', 'customer'].map((role) => ({
       path: `clients.${role}-*.workload.start`,
@@ -50,7 +52,10 @@ const partition = (id: string, strategy: string, symptom: string): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-/** Has the same faults as the `partition` variant. */
+/**
+ * Builds a demo with a partition and a clock skew. The faults are the same as in the scenario
+ * variant `partition`.
+ */
 const skewedClock = (id: string): Demo => ({
   id,
   chapter: 'clock',

@@ -112,20 +112,20 @@ export const READINGS = {
   cached: share({ client: CACHED }),
 } satisfies Readings;
 
-const on = (variant: string, strategy = 'home', at = COUNTED) => {
+const claimBuilder = (variant: string, strategy = 'home', at = COUNTED) => {
   const claim = claimsOn<typeof READINGS>({ variant, strategy });
   return (reading: keyof typeof READINGS, range: number | readonly [number, number], more = {}) =>
     claim(`${variant}-${strategy}-${reading}`, reading, range, { at, ...more });
 };
-const edgeOff = on('edge-off');
-const regionOff = on('region-off');
-const slow = on('slow-clock', 'home', ms(35_000));
+const edgeOff = claimBuilder('edge-off');
+const regionOff = claimBuilder('region-off');
+const slow = claimBuilder('slow-clock', 'home', ms(35_000));
 
 /**
  * Expected fraction of reads that a partitioned replica answers, as ranges for one run and for the mean of all runs. It
  * answers only until its data is 5 s stale, which is about 4 s of the 38.7 s measured.
  */
-const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
+const FEW_READS_ANSWERED = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
 export const CLAIMS = [
   // A payment should take a 14.2 ms round trip to the leader, plus 2.4 ms to commit. If the leader is in another
@@ -137,11 +137,11 @@ export const CLAIMS = [
   edgeOff('page-median', [2, 4]),
   edgeOff('like-median', [2, 4]),
   edgeOff('edge-exact', 0),
-  edgeOff('edge-bounded', ...FEW),
+  edgeOff('edge-bounded', ...FEW_READS_ANSWERED),
   edgeOff('edge-late', 0),
   regionOff('region-near', [0.99, 1]),
   regionOff('region-exact', 0),
-  regionOff('region-bounded', ...FEW),
+  regionOff('region-bounded', ...FEW_READS_ANSWERED),
   ...[edgeOff, regionOff].flatMap((cut) => [
     cut('cached', 1),
     cut('page-age', [39_000, 41_500]),
@@ -153,7 +153,7 @@ export const CLAIMS = [
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
   // Under AP, payments 20 ms apart both succeed (Rs 700 in total), because replication takes 41 ms.
-  on('race', 'everywhere', ms(4000))('paid', 700),
-  on('no-race', 'everywhere', ms(4000))('paid', 400),
-  on('race', 'home', ms(4000))('paid', 400),
+  claimBuilder('race', 'everywhere', ms(4000))('paid', 700),
+  claimBuilder('no-race', 'everywhere', ms(4000))('paid', 400),
+  claimBuilder('race', 'home', ms(4000))('paid', 400),
 ];

@@ -48,7 +48,7 @@ const link = (a: string, b: string, millis: number) =>
 const dynamo = { heartbeat: ms(500), suspectAfter: ms(1500) };
 
 /** A Raft service with three voters in one data centre. The other hosts are learners, updated every second. */
-const logIn = (centre: string, initial: ServiceSettings['initial'], reads: object) =>
+const raftServiceIn = (centre: string, initial: ServiceSettings['initial'], reads: object) =>
   ({
     mode: 'cp',
     hosts: HOSTS,
@@ -73,8 +73,9 @@ export const LIKES = { service: 'likes', key: 'likes' };
 const WALLETS = REGIONS.map(({ id }): [string, ServiceSettings] => {
   const own = EDGES.filter(({ home }) => home === id).map((edge) => [`family-${edge.id}`, 50_000]);
   const initial = { ...(id === 'mumbai' && { wallet: 600 }), ...Object.fromEntries(own) };
-  return [`wallets-${id}`, logIn(id, initial, { maxAge: ms(5000) })];
+  return [`wallets-${id}`, raftServiceIn(id, initial, { maxAge: ms(5000) })];
 });
+/** Returns settings that set `field` to `value` in the wallet service of every region. */
 export const onWallets = (field: string, value: Setting['value']): Setting[] =>
   WALLETS.map(([id]) => ({ path: `services.${id}.${field}`, value }));
 
@@ -95,7 +96,7 @@ const phone = (id: string, host: string, { service, key }: Focus): ClientSetting
 });
 
 /** Builds a client that sends one kind of request, by default a read, about once a second. */
-function asks(id: string, host: string, on: Focus, work?: Partial<Workload>): ClientSettings {
+function backgroundClient(id: string, host: string, on: Focus, work?: Partial<Workload>): ClientSettings {
   const { key: _, ...client } = phone(id, host, on);
   const gaps = { start: ms(1500), gapMin: ms(850), gapMax: ms(1150) };
   const reads = { keys: [on.key], readShare: 1, payMin: 1, payMax: 20 };
@@ -105,13 +106,13 @@ function asks(id: string, host: string, on: Focus, work?: Partial<Workload>): Cl
 const CUSTOMERS = EDGES.flatMap(({ id, near, far }, index): ClientSettings[] => {
   const n = index + 1;
   return [
-    asks(`pay-${n}`, id, walletAt(id), { readShare: 0 }),
-    { ...asks(`exact-near-${n}`, id, walletAt(near)), linearizableReads: true },
-    { ...asks(`exact-far-${n}`, id, walletAt(far)), linearizableReads: true },
-    asks(`bounded-near-${n}`, id, walletAt(near)),
-    asks(`bounded-far-${n}`, id, walletAt(far)),
-    asks(`page-${n}`, id, PAGE),
-    asks(`like-${n}`, id, LIKES, { readShare: 0, change: 'add', payMax: 1 }),
+    backgroundClient(`pay-${n}`, id, walletAt(id), { readShare: 0 }),
+    { ...backgroundClient(`exact-near-${n}`, id, walletAt(near)), linearizableReads: true },
+    { ...backgroundClient(`exact-far-${n}`, id, walletAt(far)), linearizableReads: true },
+    backgroundClient(`bounded-near-${n}`, id, walletAt(near)),
+    backgroundClient(`bounded-far-${n}`, id, walletAt(far)),
+    backgroundClient(`page-${n}`, id, PAGE),
+    backgroundClient(`like-${n}`, id, LIKES, { readShare: 0, change: 'add', payMax: 1 }),
   ];
 });
 
@@ -164,7 +165,7 @@ export const edge: Scenario = {
   services: {
     ...Object.fromEntries(WALLETS),
     pages: {
-      ...logIn(CLOUD.id, { price: 500 }, { reportsStaleness: true }),
+      ...raftServiceIn(CLOUD.id, { price: 500 }, { reportsStaleness: true }),
       keys: { price: { kind: 'board' } },
     },
     likes: {
@@ -183,7 +184,7 @@ export const edge: Scenario = {
     phone('asha-likes', 'ahmedabad', LIKES),
     phone('ravi-likes', 'lucknow', LIKES),
     ...CUSTOMERS,
-    asks('shop', 'hyderabad-1', PAGE, { readShare: 0, blind: true, payMin: 400, payMax: 600 }),
+    backgroundClient('shop', 'hyderabad-1', PAGE, { readShare: 0, blind: true, payMin: 400, payMax: 600 }),
   ],
   cuts: [EDGE_OFF, REGION_OFF, CLOUD_OFF],
   timeline: [],

@@ -7,7 +7,10 @@ import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/sto
 import type { Variant } from '../../../../engine/systems/system.ts';
 import { EDGE_OFF, WALLET, edge, onWallets, pays } from './scenario.ts';
 
-/** Without background clients, every figure on the page is about the wallet on the map. */
+/**
+ * Returns a scenario variant without the background wallet clients, so that every number on the
+ * page describes the wallet shown on the map.
+ */
 const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => ({
   settings: [
     ...['pay', 'exact', 'bounded'].map((kind) => ({
@@ -60,7 +63,10 @@ const ASHA_READS: DemoStep = {
   action: { kind: 'invoke', client: 'asha', request: { kind: 'check', key: WALLET.key } },
 };
 
-/** Asha reads before the cut, and 3 s and 8 s into it: on either side of the 5 s bound. */
+/**
+ * Builds a demo in which Asha reads once before a partition, and again 3 s and 8 s into it. The
+ * last two reads fall on either side of the 5 s staleness bound.
+ */
 const reads = (id: string, variant: string, soon: string, ...result: Condition[]): Demo => ({
   id,
   variant,
@@ -86,7 +92,7 @@ const payments = (strategy: string, result: Condition): Demo => ({
   steps: [
     { ...CUT, caption: `demo.${strategy}.1` },
     { after: ms(3000), action: pays('ravi', 400) },
-    // By now Mumbai's board shows the payment too.
+    // Delay the caption until Mumbai's label on the map also shows the payment.
     { after: ms(3500), caption: `demo.${strategy}.2` },
     { after: ms(7000), action: pays('asha', 300) },
     { when: [result], caption: `demo.${strategy}.3` },

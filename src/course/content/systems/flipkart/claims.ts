@@ -85,11 +85,13 @@ export const VARIANTS: Record<string, Variant> = {
   cart: { only: { service: 'cart' } },
 };
 
-/** Measure 10 s after the heal, which is longer than the longest retry backoff. */
+/**
+ * Measures a metric 10 s after the partition heals, which is longer than the longest retry backoff.
+ */
 const SETTLED = { at: CUT.to + 10 * SECOND };
 type Row = Parameters<ReturnType<typeof claimsOn<typeof READINGS>>>;
 
-function about(variant: string, strategy: string | null, ...rows: [Row[1], Row[2], Row[3]?][]) {
+function claimsFor(variant: string, strategy: string | null, ...rows: [Row[1], Row[2], Row[3]?][]) {
   const claim = claimsOn<typeof READINGS>({ variant, ...(strategy && { strategy }) });
   return rows.map(([reading, range, when = SETTLED], i) => {
     const isRepeated = rows.slice(0, i).some(([other]) => other === reading);
@@ -102,7 +104,7 @@ const AFTER_RESTART = { at: CRASH + 30 * SECOND };
 
 export const CLAIMS: Claim[] = [
   // The partition covers 28 s of the 30 s sale, so it affects about 47 of the cut-off city's 50 buyers.
-  ...about(
+  ...claimsFor(
     'sale',
     null,
     // One item may stay unsold: a reservation that the partition interrupts is released only after the sale ends.
@@ -116,11 +118,11 @@ export const CLAIMS: Claim[] = [
   ),
   // About 25 items are oversold: one per cash-on-delivery buyer in the cut-off city. Other buyers there cannot pay
   // during the partition.
-  ...about('sale', 'stock-ap', ['sold', [79, 86]], ['oversold', [19, 26]], ['held', 0]),
-  ...about('calm', 'stock-ap', ['oversold', [0, 1], { at: 45 * SECOND }]),
-  ...about('plenty', null, ['oversold', 0], ['sales-missed', [40, 50]]),
-  ...about('plenty', 'stock-ap', ['oversold', 0], ['sales-gained', [19, 26]]),
-  ...about(
+  ...claimsFor('sale', 'stock-ap', ['sold', [79, 86]], ['oversold', [19, 26]], ['held', 0]),
+  ...claimsFor('calm', 'stock-ap', ['oversold', [0, 1], { at: 45 * SECOND }]),
+  ...claimsFor('plenty', null, ['oversold', 0], ['sales-missed', [40, 50]]),
+  ...claimsFor('plenty', 'stock-ap', ['oversold', 0], ['sales-gained', [19, 26]]),
+  ...claimsFor(
     'crash',
     null,
     // First confirm that the crash leaves some stock reserved by an unfinished saga.
@@ -128,14 +130,14 @@ export const CLAIMS: Claim[] = [
     ['held', 0, AFTER_RESTART],
     ['paid-without-order', 0, AFTER_RESTART],
   ),
-  ...about(
+  ...claimsFor(
     'catalogue',
     null,
     ['prices-answered', [0.99, 1]],
     ['stale-while-cut', 1],
     ['stale-after-repair', 0],
   ),
-  ...about('cart', 'cart-lww', ['carts-with-lamp', 0], ['carts-with-toaster', 0]),
-  ...about('cart', 'cart-siblings', ['carts-with-lamp', 3], ['carts-with-toaster', 3]),
-  ...about('cart', null, ['carts-with-lamp', 3], ['carts-with-toaster', 0]),
+  ...claimsFor('cart', 'cart-lww', ['carts-with-lamp', 0], ['carts-with-toaster', 0]),
+  ...claimsFor('cart', 'cart-siblings', ['carts-with-lamp', 3], ['carts-with-toaster', 3]),
+  ...claimsFor('cart', null, ['carts-with-lamp', 3], ['carts-with-toaster', 0]),
 ];

@@ -24,6 +24,7 @@ export const PRICE = 15_000;
  * also start with `stock:`.
  */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
+/** A setting that raises the stock above the number of buyers. */
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };
 const ONLINE = 'stock:';
 const ON_DELIVERY = 'stock:cash-';
@@ -81,7 +82,10 @@ const PREPAID = {
   },
 } satisfies FlowTable;
 
-/** No order has a payment step, so the stock's mode alone decides who is refused. */
+/**
+ * Settings that remove the payment step from every order. The stock service's consistency mode then
+ * alone decides which buyers are refused.
+ */
 export const ALL_CASH = CITIES.map((city) => ({
   path: `services.checkout-${city}.keys.${ONLINE}.flow.stages.reserving.onOk`,
   value: 'ordering',
@@ -159,15 +163,15 @@ const checkout = (city: string): ServiceSettings => ({
   raft: { ...raft, checkQuorum: false },
 });
 
-const asks = (client: string, change: Change | Replacement) =>
+const writeBy = (client: string, change: Change | Replacement) =>
   ({
     kind: 'invoke',
     client,
     request: { kind: 'change', key: PHONES.find(({ id }) => id === client)!.key!, change },
   }) as const;
-export const buys = (client: string) => asks(client, { kind: 'pay', amount: PRICE });
+export const buys = (client: string) => writeBy(client, { kind: 'pay', amount: PRICE });
 export const edits = (client: string, name: 'add' | 'remove', item: string) =>
-  asks(client, { kind: 'act', name, fields: { item } });
+  writeBy(client, { kind: 'act', name, fields: { item } });
 
 export const flipkart: Scenario = {
   version: 1,
@@ -233,7 +237,7 @@ export const flipkart: Scenario = {
     { kind: 'cut', at: CUT.from, fibres: HYDERABAD_OFF },
     { ...edits('asha-cart', 'add', 'lamp'), at: 15 * SECOND },
     { ...edits('ravi-cart', 'remove', 'toaster'), at: 20 * SECOND },
-    { ...asks('seller', { kind: 'set', amount: 16_000 }), at: 25 * SECOND },
+    { ...writeBy('seller', { kind: 'set', amount: 16_000 }), at: 25 * SECOND },
     { kind: 'heal', at: CUT.to, fibres: HYDERABAD_OFF },
   ],
   strategies: {

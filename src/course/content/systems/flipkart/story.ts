@@ -19,7 +19,10 @@ const repair = { kind: 'repair' } as const;
 const UNDER_AP: DemoStep = { action: { kind: 'mode', mode: 'ap' } };
 const BOTH_SELL = on('say.both-sell', ['sold-in-hyderabad', '>=', 5], ['refused', 'is', 0]);
 
-/** Hyderabad is cut off from before the first buyer until after the last, so each side starts with the whole stock. */
+/**
+ * Builds a demo of the sale. Hyderabad is cut off for the whole sale, so each side of the partition
+ * starts with the full stock.
+ */
 const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo => ({
   id,
   variant: 'cash',
@@ -52,7 +55,7 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
     { action: edits('asha-cart', 'add', 'toaster') },
     { wait: ms(500), action: cut },
     { wait: ms(1), action: edits('asha-cart', 'add', 'lamp') },
-    // By now Mumbai's board has the lamp too.
+    // Delay the caption until Mumbai's label on the map also shows the lamp in the cart.
     { wait: ms(300), caption: 'say.lamp' },
     { wait: ms(700), action: edits('ravi-cart', 'remove', 'toaster'), caption: 'say.toaster' },
     { wait: ms(1000), action: repair },

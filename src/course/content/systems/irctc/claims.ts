@@ -51,6 +51,10 @@ const SETTLED = REPAIR - 1;
 
 type Expected = Range | number;
 
+/**
+ * Builds the expected results of one strategy. `whole` has the ranges without a partition, and
+ * `cut` has the ranges with Mumbai cut off.
+ */
 function outcome(
   strategy: string,
   whole: Record<'confirmed' | 'sold-twice' | 'retried-share' | 'last-answer', Expected>,

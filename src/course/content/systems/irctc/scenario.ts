@@ -13,6 +13,7 @@ import type {
 
 export const BERTHS = 60;
 export const KEY = 'train:berths';
+/** The simulated time at which booking opens, which the demos call ten o'clock. */
 export const TEN_O_CLOCK = ms(5000);
 export const REPAIR = ms(40_000);
 const RUSH = ms(2000);
@@ -61,7 +62,7 @@ const ONE_TAP = {
 };
 
 /** Returns settings that set `field` to `value` for every client in a city. */
-const everybody = (
+const settingsForCity = (
   { id, phone }: (typeof CENTRES)[number],
   field: string,
   value: string,
@@ -71,7 +72,7 @@ const everybody = (
     value,
   }));
 
-const ASK_OWN_CENTRE = OTHERS.flatMap((city) => everybody(city, 'host', `${city.id}-1`));
+const ASK_OWN_CENTRE = OTHERS.flatMap((city) => settingsForCity(city, 'host', `${city.id}-1`));
 
 const MUMBAI_CABLES = ['mumbai-delhi', 'mumbai-chennai'];
 
@@ -140,7 +141,7 @@ export const irctc: Scenario = {
         path: `services.${service}.initial.${KEY}`,
         value: BERTHS / CENTRES.length,
       })),
-      ...OTHERS.flatMap((city) => everybody(city, 'service', city.service)),
+      ...OTHERS.flatMap((city) => settingsForCity(city, 'service', city.service)),
       ...ASK_OWN_CENTRE,
     ],
     later: [

@@ -17,14 +17,18 @@ export const STORY_READINGS: Readings = {
 const ALL_ANSWERED: Condition = ['answered', 'is', 240];
 const SOLD_OUT: Condition = ['sold-out', '>=', 1];
 const FULL: Condition = ['confirmed', '>=', BERTHS];
-/** A short wait is polled more finely than a long one, so the next step's time is that of the last answer. */
+/**
+ * A step that waits until nearly all requests are answered. The following step then has only a
+ * short wait, and short waits are polled more often, so it fires right at the last answer.
+ */
 const NEARLY_DONE: DemoStep = { when: [['answered', '>=', 237]] };
 
 const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: TEN_O_CLOCK,
-  // The mechanism view draws each city's share.
+  // With quotas, show no values on the map, because the view under the map already draws each
+  // city's quota.
   boards: strategy === 'split' ? [] : ['delhi'],
   steps: [{ caption: `demo.${id}.1` }, ...steps],
   endings: [{ caption: `end.${id}` }],

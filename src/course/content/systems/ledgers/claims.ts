@@ -42,7 +42,8 @@ export const READINGS = {
   // Availability in the southern cities from 13 s on, after any election caused by cutting off Delhi.
   'south-settled': { measure: 'availability', site: SOUTH, from: ms(13_000), unit: 'share' },
   answered: count(answered()),
-  // The last payment starts 50 s before the repair, so this leaves out every answer that had to wait for it.
+  // Count only answers that took at most 50 s. The last payment starts 50 s before the partition
+  // heals, so this excludes every answer that had to wait for the heal.
   'answered-soon': count(answered({ within: ms(50_000) })),
   'anybody-answered': ifAny(answered()),
   'since-repair': { measure: 'elapsed', since: 'heal', unit: 'ms' },
@@ -94,11 +95,11 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'byzantine-majority': withByzantine(MAJORITY),
 };
 
-const on = (strategy: string, variant = 'delhi-off') =>
+const claimBuilder = (strategy: string, variant = 'delhi-off') =>
   claimsOn<typeof READINGS>({ variant, strategy });
-const bank = on('bank');
-const votes = on('votes');
-const chain = on('chain');
+const bank = claimBuilder('bank');
+const votes = claimBuilder('votes');
+const chain = claimBuilder('chain');
 const BEFORE_REPAIR = { at: REPAIRED_AT };
 const AFTER_PAYMENTS = { at: ms(40_000) };
 
@@ -114,7 +115,7 @@ export const CLAIMS = [
   }),
   votes('votes-violations', 'violations', 0),
   votes('votes-no-fork', 'forked-blocks', 0),
-  on('votes', 'one-rack')('votes-one-rack', 'others-answered', 1, AFTER_PAYMENTS),
+  claimBuilder('votes', 'one-rack')('votes-one-rack', 'others-answered', 1, AFTER_PAYMENTS),
 
   // In 96% of runs, both sides of the partition mine the 6 blocks needed to confirm their payments, so every wallet is
   // spent twice.
@@ -125,11 +126,11 @@ export const CLAIMS = [
   // and 17.1 blocks, so the shorter one averages about 12.
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
-  on('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),
-  on('chain', 'joined')('chain-joined-undone', 'undone', 0),
-  on('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], { mean: [0.97, 1] }),
+  claimBuilder('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),
+  claimBuilder('chain', 'joined')('chain-joined-undone', 'undone', 0),
+  claimBuilder('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], { mean: [0.97, 1] }),
 
-  on('votes', 'byzantine')('byzantine-stops', 'answered', 0, AFTER_PAYMENTS),
+  claimBuilder('votes', 'byzantine')('byzantine-stops', 'answered', 0, AFTER_PAYMENTS),
   // At most 37 double spends: only 37 wallets are used from both Delhi and Bengaluru.
-  on('votes', 'byzantine-majority')('byzantine-wins', 'double-spends', [1, 37], AFTER_PAYMENTS),
+  claimBuilder('votes', 'byzantine-majority')('byzantine-wins', 'double-spends', [1, 37], AFTER_PAYMENTS),
 ];

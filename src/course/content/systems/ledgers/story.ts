@@ -16,7 +16,10 @@ import {
 
 const DURATION = ms(180_000);
 
-/** Only the phones pay. The demo makes its own cut and repair, since mining takes a random time. */
+/**
+ * Returns a scenario variant without background clients and without the scheduled partition. Mining
+ * takes a random time, so each demo cuts and repairs the cables itself.
+ */
 const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => ({
   timeline: [],
   settings: [
@@ -29,7 +32,8 @@ const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => (
 
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
   phones: phonesOnly(),
-  // With the leader in Bengaluru, Divya's payment waits for no election.
+  // Make a replica in Bengaluru the leader, so that Divya's payment there does not have to wait for
+  // an election.
   'phones-raft': phonesOnly({
     path: 'services.main.raft.start.bengaluru-1.elapsed',
     value: ms(800),
@@ -48,7 +52,10 @@ export const STORY_READINGS: Readings = {
   unserved: { op: 'plus', of: [{ measure: 'open' }, { measure: 'unanswered' }], unit: 'count' },
 };
 
-/** After the fault, Kabir and Divya pay ₹700 in all from one wallet of ₹500. */
+/**
+ * Returns a builder of demos that apply `fault`, after which the clients Kabir and Divya pay ₹700
+ * in total from one wallet of ₹500.
+ */
 const bothPay =
   (fault: NonNullable<DemoStep['action']>, chapter: string) =>
   (id: string, strategy: string, variant: string, ...steps: DemoStep[]): Demo => ({
@@ -67,7 +74,8 @@ const bothPay =
     }),
     steps: [
       { action: fault },
-      // At the moment of the cut, the picture has no block yet.
+      // After a cut, delay the caption, because at that moment the diagram has no block to show
+      // yet.
       { wait: chapter === 'cut' ? ms(2900) : 0, caption: `demo.${id}.1` },
       { wait: ms(100), action: pays('kabir', 400) },
       { wait: 0, action: pays('divya', 300) },

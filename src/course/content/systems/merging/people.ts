@@ -35,23 +35,24 @@ const act = (
 
 const HEADING = 'Diwali: ';
 const WORDS = { meera: 'laddoos ', kabir: 'diyas ', divya: 'flowers ' } as const;
+/** The expected text of the shared page once all edits are merged. */
 export const PAGE = HEADING + Object.values(WORDS).join('');
 
 /** All writers type concurrently during the partition: one character every 200 ms, from 12 s. */
 const typed = (
-  letter: (sign: string) => [name: string, fields: ChangeFields],
+  letter: (character: string) => [name: string, fields: ChangeFields],
   backwards: boolean,
 ) =>
   Object.entries(WORDS).flatMap(([client, word]) =>
-    (backwards ? word.split('').toReversed() : word.split('')).map((sign, i) =>
-      act(ms(12_000 + 200 * i), client, 'page', ...letter(sign)),
+    (backwards ? word.split('').toReversed() : word.split('')).map((character, i) =>
+      act(ms(12_000 + 200 * i), client, 'page', ...letter(character)),
     ),
   );
 
 /** When a scripted client reads the shopping list, after the partition has healed. */
 export const LATER = ms(45_000);
 
-const ALIKE: readonly Intervention[] = [
+const COMMON_EDITS: readonly Intervention[] = [
   act(ms(2000), 'meera', 'list', 'add', { item: 'diyas' }),
   act(ms(3000), 'meera', 'list', 'add', { item: 'sweets' }),
   act(ms(4000), 'meera', 'page', 'write', { text: HEADING }),
@@ -64,8 +65,8 @@ const ALIKE: readonly Intervention[] = [
 ];
 
 export const ACTS: readonly Intervention[] = [
-  ...ALIKE,
-  ...typed((sign) => ['write', { text: sign }], false),
+  ...COMMON_EDITS,
+  ...typed((character) => ['write', { text: character }], false),
 ];
 
 /**
@@ -73,6 +74,6 @@ export const ACTS: readonly Intervention[] = [
  * so the word still reads forwards.
  */
 export const BACKWARDS: readonly Intervention[] = [
-  ...ALIKE,
-  ...typed((sign) => ['insert', { at: HEADING.length, text: sign }], true),
+  ...COMMON_EDITS,
+  ...typed((character) => ['insert', { at: HEADING.length, text: character }], true),
 ];

@@ -29,11 +29,11 @@ const service = (initial: Record<string, number>, keys: Keys) => ({
   hosts: HOSTS,
   initial,
   keys: Object.fromEntries(
-    Object.entries(keys).map(([key, each]) => [key, { ...each, join: 'merge' as const }]),
+    Object.entries(keys).map(([key, settings]) => [key, { ...settings, join: 'merge' as const }]),
   ),
 });
 
-const each = (gap: Partial<Workload>): Workload => ({
+const workloadWith = (overrides: Partial<Workload>): Workload => ({
   kind: 'open-loop',
   keys: [],
   readShare: 0,
@@ -43,7 +43,7 @@ const each = (gap: Partial<Workload>): Workload => ({
   gapMax: ms(500),
   start: ms(1000),
   end: LIKED_UNTIL,
-  ...gap,
+  ...overrides,
 });
 
 const crowd = (name: string, of: string, workload: Workload): ClientSettings[] =>
@@ -72,6 +72,9 @@ const byHand = (names: readonly string[], key: string): ClientSettings[] =>
     key,
   }));
 
+/**
+ * Returns a timeline with the given interventions and a partition that separates all three cities.
+ */
 export const timelineWith = (interventions: readonly Intervention[]): Intervention[] => [
   { kind: 'cut', at: CUT.from, fibres: APART },
   { kind: 'heal', at: CUT.to, fibres: APART },
@@ -109,8 +112,8 @@ export const merging: Scenario = {
   },
   clients: [
     ...FRIENDS,
-    ...crowd('fan', 'likes', each({ keys: ['likes'], change: 'add' })),
-    ...crowd('buyer', 'seats', each({ keys: ['seats'], start: ms(12_000) })),
+    ...crowd('fan', 'likes', workloadWith({ keys: ['likes'], change: 'add' })),
+    ...crowd('buyer', 'seats', workloadWith({ keys: ['seats'], start: ms(12_000) })),
     ...byHand(['sunita', 'arjun', 'farah'], 'likes'),
     ...byHand(['imran', 'priya', 'joseph'], 'seats'),
   ],

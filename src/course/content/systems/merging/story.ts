@@ -6,8 +6,9 @@ import type { Action, Ending, SystemStory, Demo } from '../../../../engine/syste
 import type { Variant } from '../../../../engine/systems/system.ts';
 import { APART, CITIES, SEATS } from './scenario.ts';
 
-/** What two readings look for in the shared list and the shared page. */
+/** An item that a metric below looks for in the shared list. */
 const ITEM = 'candles';
+/** The lines that a metric below looks for in the shared page. */
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
 const likesByCity = CITIES.map((city): Reading => ({
@@ -28,7 +29,8 @@ export const STORY_READINGS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // Acknowledged likes minus stored ones, but at least 0, since a like is stored before it is acknowledged.
+  // The number of acknowledged likes that are missing from the stored count. It is never negative,
+  // although a like is stored before it is acknowledged.
   'likes-lost': { measure: 'lostWrites', key: 'likes', unit: 'count' },
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
@@ -37,7 +39,10 @@ export const STORY_READINGS: Readings = {
   'seats-empty': { op: 'max', of: [{ measure: 'stored', key: 'seats' }, 0], unit: 'count' },
 };
 
-/** Short bursts that fall wholly within a demo's partition keep the sums small and exact. Bengaluru has no buyers. */
+/**
+ * Settings that limit the likes and the purchases to short bursts within a demo's partition, which
+ * keeps the totals small and exact. They also leave Bengaluru without buyers.
+ */
 const BURSTS = [
   { path: 'clients.fan-*.workload.end', value: ms(3000) },
   { path: 'clients.buyer-*.workload.end', value: ms(14_200) },
@@ -52,8 +57,11 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
 
 const cut: Action = { kind: 'cut', fibres: APART };
 
-/** Parts the cities just before the burst on `key`, and joins them after it. */
-const apart = (id: string, key: 'likes' | 'seats', effect: string): Demo => ({
+/**
+ * Builds a demo that partitions the cities just before the burst of requests on `key`, and heals
+ * the partition after the burst.
+ */
+const partitionDemo = (id: string, key: 'likes' | 'seats', effect: string): Demo => ({
   id,
   chapter: key,
   variant: 'burst',
@@ -99,11 +107,11 @@ export const STORY: SystemStory = {
     { id: 'seats', columns: [mustBeZero('seats-oversold'), ideallyZero('seats-empty')] },
   ],
   demos: [
-    { ...apart('later-wins', 'likes', 'likes-ok'), strategy: 'later-wins' },
-    { ...apart('majority', 'likes', 'likes-refused'), variant: 'burst-cp' },
-    apart('together', 'likes', 'likes-ok'),
-    apart('seats', 'seats', 'seats-oversold'),
-    { ...apart('shared-out', 'seats', 'buyers-refused'), strategy: 'shared-out', boards: [] },
+    { ...partitionDemo('later-wins', 'likes', 'likes-ok'), strategy: 'later-wins' },
+    { ...partitionDemo('majority', 'likes', 'likes-refused'), variant: 'burst-cp' },
+    partitionDemo('together', 'likes', 'likes-ok'),
+    partitionDemo('seats', 'seats', 'seats-oversold'),
+    { ...partitionDemo('shared-out', 'seats', 'buyers-refused'), strategy: 'shared-out', boards: [] },
   ],
   endings: [
     { if: [['likes-lost', 'is', 0]], caption: 'end.likes', continues: true },

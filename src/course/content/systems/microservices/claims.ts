@@ -39,11 +39,12 @@ export const READINGS = {
   lists: { ...LISTS, unit: 'count' },
   'stale-lists': { measure: 'staleReads', unit: 'count' },
   'no-list': { measure: 'unanswered', operation: 'read', unit: 'count' },
-  // The read model answers in 2 ms. Asking `orders` takes 2 ms more.
+  // Count the reads that were forwarded to the `orders` service, by their latency. The read model
+  // alone answers in 2 ms, and forwarding adds another 2 ms.
   forwarded: { op: 'minus', of: [LISTS, { ...LISTS, within: ms(3) }], unit: 'count' },
 } as const satisfies Readings;
 
-const off = (callee: string, from: number, to: number): Variant => ({
+const withServiceCutOff = (callee: string, from: number, to: number): Variant => ({
   timeline: [
     { kind: 'cut', at: from * SECOND, fibres: lineOf(callee) },
     { kind: 'heal', at: to * SECOND, fibres: lineOf(callee) },
@@ -53,11 +54,17 @@ const off = (callee: string, from: number, to: number): Variant => ({
 const slow = (callee: string, millis: number) =>
   ({ kind: 'set', path: `fibres.${callee}-line.extra`, value: ms(millis) }) as const;
 
+/** The time of Meera's order, which triggers the payment service's cold start. */
 export const FIRST_CALL = 5 * SECOND;
 
-/** `pay` as a serverless function: idle until Meera's order, and ready 1.5 s later. Calls wait for it meanwhile. */
+/**
+ * A scenario variant that models the payment service as a serverless function with a cold start.
+ * The function is idle until Meera's order arrives, and is ready 1.5 s later. Calls are queued
+ * until then.
+ */
 const COLD_START = {
-  // It ends one call before it starts the next. Raft would merge a retry with a call that is still being written.
+  // Give the host a service time, so that it finishes one call before it starts the next. Otherwise
+  // Raft would merge a retry with the original call while that call is still being written.
   settings: [{ path: 'hosts.pay.serviceMicros', value: ms(5) }],
   timeline: [
     { kind: 'pause', at: FIRST_CALL - SECOND, host: 'pay' },
@@ -67,9 +74,9 @@ const COLD_START = {
 } satisfies Variant;
 
 export const VARIANTS: Record<string, Variant> = {
-  'kitchen-off': off('kitchen', 20, 25),
-  'orders-off': off('orders', 20, 25),
-  'pay-off': off('pay', 35, 45),
+  'kitchen-off': withServiceCutOff('kitchen', 20, 25),
+  'orders-off': withServiceCutOff('orders', 20, 25),
+  'pay-off': withServiceCutOff('pay', 35, 45),
   'slow-points': { timeline: [{ ...slow('points', 600), at: 2 * SECOND }] },
   // Slows the payment link for 10 s and allows reordering, so that a refund can overtake its delayed charge.
   'pay-congested': {
@@ -92,7 +99,7 @@ export const VARIANTS: Record<string, Variant> = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number, Claim['mean']?];
 
-function about(variant: string | null, strategy: string | null, ...rows: Row[]): Claim[] {
+function claimsFor(variant: string | null, strategy: string | null, ...rows: Row[]): Claim[] {
   const setup = { ...(variant && { variant }), ...(strategy && { strategy }) };
   return rows.map(([reading, range, mean]) => {
     const id = [variant ?? 'calm', strategy, reading].filter(Boolean).join('-');
@@ -107,7 +114,7 @@ const NO_VICTIM: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  ...about(
+  ...claimsFor(
     null,
     null,
     ['orders', [578, 612]],
@@ -116,35 +123,37 @@ export const CLAIMS: Claim[] = [
     ['extra-points', 0],
   ),
   // Without faults, even the two unsafe designs (`dual-write` and `charge-first`) harm no customer.
-  ...about(null, 'dual-write', ...NO_VICTIM),
-  ...about(null, 'charge-first', ...NO_VICTIM),
+  ...claimsFor(null, 'dual-write', ...NO_VICTIM),
+  ...claimsFor(null, 'charge-first', ...NO_VICTIM),
   // With `dual-write`, about 50 paid orders are never cooked: 10 orders/s for the 5 s the kitchen is cut off.
-  ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
+  ...claimsFor('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
   // The kitchen gets the queued orders within 1.3 s of the heal (0.2 s to reroute, 1 s for the outbox to retry).
-  ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
+  ...claimsFor('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
   // About 50 orders get no reply. Of these, 80% are cooked but never recorded (`no-order`), and 20% are sold out and
   // refunded.
-  ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
-  ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
+  ...claimsFor('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
+  ...claimsFor('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
   // The partition drops the refunds for the previous 5 s of orders. Of those 50 orders, 1 in 5 is sold out, so about 10
   // customers pay and get nothing.
-  ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
-  ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
-  ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
+  ...claimsFor('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
+  ...claimsFor('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
+  ...claimsFor('pay-off', 'forgets-undos', ['no-lunch', 0]),
   // The `forgets-undos` strategy has a bug: it ignores a refund that arrives before its charge. Expect about 20
   // customers, who ordered between 40 and 42 s, to pay but get no lunch.
-  ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
-  ...about('pay-congested', null, ...NO_VICTIM),
+  ...claimsFor('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
+  ...claimsFor('pay-congested', null, ...NO_VICTIM),
   // Every reward is applied twice: the first retry is sent after 1 s, but the reply takes 1.2 s.
-  ...about('slow-points', 'no-key', ['share-rewarded-twice', 1]),
-  ...about('slow-points', 'no-key-patient', ['extra-points', 0]),
-  ...about('slow-points', null, ['extra-points', 0]),
-  // The calls of the first 0.5 s are retried before the function is up: Meera's, and 60 x 0.5 / 7 = 4.3 others.
-  ...about('cold-start', 'no-key', ['done-twice', [1, 11], [4.5, 6]]),
-  ...about('cold-start-patient', 'no-key', ['done-twice', 0]),
-  ...about('cold-start', null, ['done-twice', 0]),
-  // Whoever orders in the first half of a second looks before the next update: 30 diners, and Meera.
-  ...about('read-model', null, ['stale-lists', 31], ['forwarded', 0]),
-  ...about('own-writes', null, ['stale-lists', 0], ['forwarded', 31], ['no-list', 0]),
-  ...about('own-writes-cut', null, ['stale-lists', 0], ['no-list', 1]),
+  ...claimsFor('slow-points', 'no-key', ['share-rewarded-twice', 1]),
+  ...claimsFor('slow-points', 'no-key-patient', ['extra-points', 0]),
+  ...claimsFor('slow-points', null, ['extra-points', 0]),
+  // Calls made in the first 0.5 s of the cold start are retried before the function is ready, and
+  // so run twice. Expect Meera's call and 60 x 0.5 / 7 = 4.3 others.
+  ...claimsFor('cold-start', 'no-key', ['done-twice', [1, 11], [4.5, 6]]),
+  ...claimsFor('cold-start-patient', 'no-key', ['done-twice', 0]),
+  ...claimsFor('cold-start', null, ['done-twice', 0]),
+  // A customer who orders in the first half of a second reads the order list before the read
+  // model's next update. That applies to 30 background customers and to Meera.
+  ...claimsFor('read-model', null, ['stale-lists', 31], ['forwarded', 0]),
+  ...claimsFor('own-writes', null, ['stale-lists', 0], ['forwarded', 31], ['no-list', 0]),
+  ...claimsFor('own-writes-cut', null, ['stale-lists', 0], ['no-list', 1]),
 ];

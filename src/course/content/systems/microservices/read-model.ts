@@ -1,4 +1,7 @@
-/** CQRS: diners write to `orders`, and read "My orders" from a read model in the app that follows its log. */
+/**
+ * Scenario variants that demonstrate CQRS. Customers write to the `orders` service, and read their
+ * order list from a read model, which is a replica in the app that follows the service's log.
+ */
 import { SECOND } from '../../../../engine/model.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { Intervention, Setting } from '../../../../engine/scenario/types.ts';
@@ -6,12 +9,18 @@ import type { Variant } from '../../../../engine/systems/system.ts';
 import { CROWD, FLOW, KEYS, keyOf, lineOf } from './scenario.ts';
 
 export const FIRST_ORDER = ms(5050);
-/** Meera orders last, just after an update of the read model. */
+/**
+ * The customers, in the order in which they place orders. Meera comes last, so that she orders just
+ * after an update of the read model.
+ */
 const DINERS = [...CROWD, 'meera'];
 export const LOOKS = DINERS.length;
 
-/** One order every 0.1 s. Each diner looks at the list 0.5 s later. */
-const ORDER_AND_LOOK = DINERS.flatMap((client, i): Intervention[] => {
+/**
+ * The scheduled requests. An order is placed every 0.1 s, and each customer reads the order list
+ * 0.5 s after ordering.
+ */
+const ORDERS_AND_READS = DINERS.flatMap((client, i): Intervention[] => {
   const at = FIRST_ORDER + i * ms(100);
   const key = keyOf(client);
   return [
@@ -39,21 +48,22 @@ const readModel = (session: boolean, ...faults: Intervention[]): Variant => ({
     set('raft.shipEvery.desk', SECOND),
     set('raft.reads', 'local'),
     set('raft.session', session),
-    // The saga is idle here, but is valid only if its calls name accounts.
+    // Point the saga's calls at another service. The saga never runs in this variant, but
+    // validation requires its calls to target accounts, and `orders` now holds counters.
     ...['save', 'cancel'].map((call) => ({
       path: `${FLOW}.calls.${call}.service`,
       value: 'points',
     })),
     { path: 'clients.*.service', value: 'orders' },
-    // With a fixed way to the app, a read's latency tells who answered it.
+    // Fix the clients' access latency, so that a read's latency reveals which replica answered it.
     { path: 'clients.*.access.max', value: ms(1) },
-    // The timeline takes the place of the workloads.
+    // Delay the background workloads beyond the demos, because the timeline supplies all requests.
     { path: 'clients.diner-*.workload.phase', value: 60 * SECOND },
   ],
-  timeline: [...ORDER_AND_LOOK, ...faults].toSorted((a, b) => a.at - b.at),
+  timeline: [...ORDERS_AND_READS, ...faults].toSorted((a, b) => a.at - b.at),
 });
 
-/** Between Meera's order and her look. */
+/** A partition that starts after Meera's order and before her read. */
 const CUT: Intervention = { kind: 'cut', at: ms(11_500), fibres: lineOf('orders') };
 
 export const READ_MODEL_VARIANTS = {

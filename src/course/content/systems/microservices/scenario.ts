@@ -25,8 +25,8 @@ export const orderBy = (client: string) =>
     request: { kind: 'change', key: keyOf(client), change: { kind: 'pay', amount: PRICE } },
   }) as const;
 
-/** Never retries: the call times out before the first retry is due. */
-const ONCE = { timeout: SECOND, backoff: [60 * SECOND] };
+/** Saga stage settings that disable retries. The call times out before the first retry is due. */
+const NO_RETRY = { timeout: SECOND, backoff: [60 * SECOND] };
 
 const cooking = {
   call: ['cook'],
@@ -58,7 +58,7 @@ const ORDER: FlowTable = {
   stages: {
     saving: {
       call: ['save'],
-      ...ONCE,
+      ...NO_RETRY,
       onOk: 'charging',
       onDeclined: 'cancelling',
       onTimeout: 'cancelling',
@@ -75,7 +75,7 @@ const ORDER: FlowTable = {
     'charging-first': { ...charging, onOk: 'saving-last' },
     'saving-last': {
       call: ['save'],
-      ...ONCE,
+      ...NO_RETRY,
       onOk: 'cooking',
       onDeclined: 'cooking',
       onTimeout: 'cooking',
@@ -83,9 +83,10 @@ const ORDER: FlowTable = {
   },
 };
 
+/** The settings path of the order saga's definition. */
 export const FLOW = `services.desk.keys.${KEYS}.flow`;
 const sentOnce = (stage: string, onTimeout: string): Setting[] =>
-  Object.entries({ ...ONCE, onTimeout }).map(([field, value]) => ({
+  Object.entries({ ...NO_RETRY, onTimeout }).map(([field, value]) => ({
     path: `${FLOW}.stages.${stage}.${field}`,
     value,
   }));
@@ -126,6 +127,7 @@ const SITES = [
   { id: 'points', lon: 72.918, lat: 19.117 },
 ];
 
+/** Returns the link between the ordering service (`desk`) and the service `callee`. */
 export const lineOf = (callee: string): string[] => [`${callee}-line`];
 
 export const microservices: Scenario = {

@@ -8,7 +8,7 @@ import { FIRST_CALL } from './claims.ts';
 import { FIRST_ORDER, LOOKS } from './read-model.ts';
 import { BALANCE, keyOf, lineOf, orderBy } from './scenario.ts';
 
-/** By now all the other diners have begun to order. */
+/** The time at which the demos start. By then, all background customers have begun to order. */
 const BUSY = 12 * SECOND;
 
 export const STORY_READINGS: Readings = {
@@ -29,7 +29,10 @@ const demo = (id: string, steps: DemoStep[]): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-/** Meera's order reaches the kitchen after 5 s, in the middle of a cut. */
+/**
+ * Builds a demo in which Meera's order is sent to the kitchen service after 5 s, while that service
+ * is cut off.
+ */
 const kitchenOff = (id: string): Demo =>
   demo(id, [
     { action: orderBy('meera') },

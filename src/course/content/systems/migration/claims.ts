@@ -21,7 +21,8 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'cut-before': cutFrom(MOVE - 12 * SECOND),
   'cut-during': cutFrom(MOVE - 4 * SECOND),
   slow: { settings: SLOW_MACHINES },
-  // The figures on screen cover the move as well as the cut.
+  // Widen the window of the displayed statistics, so that it covers the migration as well as the
+  // partition.
   'cut-and-move': {
     ...cutFrom(MOVE - 12 * SECOND),
     settings: [{ path: 'shown.window.since', value: SECOND }],
@@ -80,7 +81,7 @@ const AT = {
   reopened: MOVE + COPY + TRIAL + 2 * SECOND,
 };
 
-const about = (variant: string, strategy: string, at: keyof typeof AT, ...rows: Row[]): Claim[] =>
+const claimsFor = (variant: string, strategy: string, at: keyof typeof AT, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
       `${variant}-${strategy}-${at}-${reading}`,
@@ -103,12 +104,12 @@ const UNNOTICED: Row[] = [
 export const CLAIMS: Claim[] = [
   // The database is down for 12 s while it is copied. Requests sent in the last 0.3 s of that time are held and then
   // answered. The rest, about 700 (60 a second for 11.7 s), go unanswered.
-  ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
+  ...claimsFor('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
-  ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
-  ...about('calm', 'dual-writes', 'moved', ...UNNOTICED),
+  ...claimsFor('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
+  ...claimsFor('calm', 'dual-writes', 'moved', ...UNNOTICED),
   // About 300 payments (30 a second for the 10 s partition), averaging Rs 55, are recorded only in the old database.
-  ...about(
+  ...claimsFor(
     'cut-before',
     'dual-writes',
     'moved',
@@ -116,7 +117,7 @@ export const CLAIMS: Claim[] = [
     ['only-old', [13_500, 19_500]],
     ['unanswered', 0],
   ),
-  ...about(
+  ...claimsFor(
     'calm',
     'log-shipping',
     'moved',
@@ -126,22 +127,24 @@ export const CLAIMS: Claim[] = [
     ['held', [1, 12]],
   ),
   // The slowest request takes from 55 ms (a normal payment) to 400 ms (one that also waits 300 ms for the cut-over).
-  ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [55, 400]]),
+  ...claimsFor('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [55, 400]]),
   // Replication lag grows to 10 s during the 10 s partition, and is back to one batch interval after the heal.
-  ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
-  ...about('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),
-  ...about('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
+  ...claimsFor('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
+  ...claimsFor('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),
+  ...claimsFor('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
   // The partition aborts the cut-over, so the nearby old database keeps serving requests. The median latency is 2 to 4
   // ms of network time plus 5 ms of disk time.
-  ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
+  ...claimsFor('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
   // The new hosts are overloaded: they can handle 20 messages/s but get 60 requests/s.
-  ...about('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),
+  ...claimsFor('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),
   // Requests go unanswered during two elections: after the mode switch, and when Mumbai's replicas stop being voters.
-  ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
-  ...about('calm', 'in-place', 'back', ['lost', 0]),
-  // Of the 180 to 210 payments that have ended since the move, only the first few find a short queue.
+  ...claimsFor('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
+  ...claimsFor('calm', 'in-place', 'back', ['lost', 0]),
+  // The slow new hosts are overloaded. Of the 180 to 210 payments that have ended since the
+  // migration, only the first few succeed, while the queue is still short.
   ...inPhases('at-once-slow', 'tried', ['failed-payments', [150, 215]]),
-  // Of 150 reads, only those of the first 0.5 to 1.5 s are answered: reads and the log share one queue.
+  // Of 150 reads, only those in the first 0.5 to 1.5 s are answered, because reads and log
+  // replication share one queue on the slow host.
   ...inPhases(
     'reads-first-slow',
     'undone',
@@ -150,6 +153,7 @@ export const CLAIMS: Claim[] = [
     ['lost', 0],
     ['last-answered', 1],
   ),
-  // Reads and writes are apart for 10 s: 300 reads, 0.27 s behind on average, of wallets that change every 2 s.
+  // For 10 s in total, reads and writes go to different databases. That affects 300 reads, which
+  // lag by 0.27 s on average, on wallets that change every 2 s.
   ...inPhases('phases', 'undone', ...UNNOTICED, ['stale', [22, 60]]),
 ];

@@ -1,4 +1,7 @@
-/** Moving in phases: first the data, then the reads, then the writes. */
+/**
+ * Scenario variants that migrate the database in phases: first the data, then the reads, and then
+ * the writes.
+ */
 import { SECOND } from '../../../../engine/model.ts';
 import type { Micros } from '../../../../engine/model.ts';
 import type { Intervention, Setting } from '../../../../engine/scenario/types.ts';
@@ -8,7 +11,9 @@ import { NEW, OLD, SERVICE, SLOW_MACHINES, migration, walletOf } from './scenari
 export const PHASE = 5 * SECOND;
 
 /**
- * A client talks to one host, so reads need clients of their own: half the customers watch the other half's wallets.
+ * The clients that only read. A client uses a single host, so reads can move separately from writes
+ * only if they have their own clients. Half of the customers therefore read the wallets of the
+ * other half.
  */
 const READERS = Array.from({ length: 60 }, (_, i) => ({
   id: `customer-${61 + i}`,
@@ -34,7 +39,10 @@ const writesTo = (hosts: string[], at: Micros): Intervention => ({
   hosts,
 });
 
-/** The strategies' settings name the scenario's own entries, so those stay, but are due only when the run ends. */
+/**
+ * The scenario's own timeline entries, switched off and moved to the end of the run. They cannot be
+ * removed, because the strategies' settings refer to them by id.
+ */
 const UNUSED_PLANS = migration.timeline.map((entry) => ({
   ...entry,
   at: migration.duration,
@@ -47,7 +55,8 @@ const plan = (machines: Setting[], ...steps: Intervention[]): Variant => ({
 });
 
 export const PHASE_VARIANTS = {
-  // A change of voters, because a transfer to machines this slow times out.
+  // Migrate by changing the Raft voters, because a leadership transfer to such slow machines would
+  // time out.
   'at-once-slow': plan(
     SLOW_MACHINES,
     { kind: 'members', at: PHASE, service: SERVICE, hosts: NEW },

@@ -1,4 +1,7 @@
-/** A wallet database moves from one building in Mumbai to three cities, and back, while its customers go on paying. */
+/**
+ * Migrates a wallet database from one building in Mumbai to three cities, and back, while its
+ * customers keep making payments.
+ */
 import type { FlowTable } from '../../../../engine/datatypes/flow/table.ts';
 import { SECOND } from '../../../../engine/model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../../../engine/scenario/common.ts';
@@ -103,6 +106,7 @@ const set = (path: string, value: Setting['value']): Setting => ({
 });
 const NEVER = 3600 * SECOND;
 
+/** Settings that make the new database's hosts too slow for the load. */
 export const SLOW_MACHINES: Setting[] = NEW.map((id) => ({
   path: `hosts.${id}.serviceMicros`,
   value: ms(50),

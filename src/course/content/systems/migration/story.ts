@@ -20,7 +20,10 @@ const pays: Action = {
 };
 
 const FROM = 2 * SECOND;
-/** The earliest moment of a step, counted from the start of the run. */
+/**
+ * Returns the delay with which a demo step fires no earlier than `time`, counted from the start of
+ * the run.
+ */
 const at = (time: number) => ({ after: time - FROM });
 
 const demo = (id: string, steps: DemoStep[]): Demo => ({
@@ -30,7 +33,10 @@ const demo = (id: string, steps: DemoStep[]): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-/** The link to the new database is cut from 3 s to 13 s. */
+/**
+ * Builds a demo of one way to copy the data. In these demos, the link to the new database is cut
+ * from 3 s to 13 s.
+ */
 const copying = (id: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, [{ caption: `demo.${id}.1` }, ...steps]),
   strategy: id,

@@ -29,10 +29,10 @@ export const READINGS = {
   'pay-violations': { measure: 'violations', service: 'pay', unit: 'count' },
 } as const satisfies Readings;
 
-const under = (strategy: string) => claimsOn<typeof READINGS>({ strategy });
+const claimBuilder = (strategy: string) => claimsOn<typeof READINGS>({ strategy });
 
 function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Range | number) {
-  const claim = under(strategy);
+  const claim = claimBuilder(strategy);
   return [
     claim(`${strategy}-andheri`, 'andheri-availability', andheri),
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
@@ -47,20 +47,20 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
 
 export const CLAIMS = [
   // With only one link cut, traffic detours through Vashi, so no request in this interval goes unanswered.
-  under('story')('detour', 'unanswered-on-detour', 0),
-  under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
+  claimBuilder('story')('detour', 'unanswered-on-detour', 0),
+  claimBuilder('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
   // The partitioned site refuses requests for 25 s of 178 s, so its availability is about 86%. After the switch to AP,
   // the site accepts about 100 writes that are later lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
-  under('story')('story-violations', 'violations', [150, 250]),
+  claimBuilder('story')('story-violations', 'violations', [150, 250]),
   // Without a mode switch, clients at the cut-off Andheri site are refused for 75 s of 178 s: about 58% availability.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
-  under('hands-off')('hands-off-violations', 'violations', 0),
+  claimBuilder('hands-off')('hands-off-violations', 'violations', 0),
   // The `stay` strategy stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
-  under('stay')('stay-violations', 'violations', [210, 340]),
+  claimBuilder('stay')('stay-violations', 'violations', [210, 340]),
   // The `forward` strategy resolves conflicts by keeping the greatest value. The linearizability check skips keys that
   // merge this way, so check instead that values never decrease.
   ...outcome('forward', [0.98, 1], 0.98, 0),
-  under('forward')('forward-regressions', 'regressions', 0),
+  claimBuilder('forward')('forward-regressions', 'regressions', 0),
 ];

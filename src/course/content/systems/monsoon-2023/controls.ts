@@ -3,7 +3,7 @@ import { mustBeZero } from '../../../../engine/systems/controls.ts';
 import type { Controls } from '../../../../engine/systems/controls.ts';
 import { hour } from './scenario.ts';
 
-/** Assumed costs, in rupees. */
+/** The assumed cost, in rupees, of one refused request and of one lost write. */
 const PRICES = { refusal: 20, lostWrite: 300 };
 
 const andheri = { service: 'orders', site: 'andheri' } as const;

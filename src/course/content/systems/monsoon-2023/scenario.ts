@@ -8,6 +8,10 @@ import { MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from '../../../../engine/scenario
 import type { ClientSettings, Fibre, Scenario } from '../../../../engine/scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../../../engine/scenario/types.ts';
 
+/**
+ * Returns the simulated time that corresponds to `count` hours after midnight on the fictional
+ * clock.
+ */
 export const hour = (count: number): Micros => ms(count * 10_000);
 
 const PLACES = MUMBAI_SITES.map(({ id }) => id);

@@ -40,7 +40,10 @@ export const STORY_READINGS: Readings = {
   'requests-last-hour': { ...REFUSED, measure: 'requests', last: hour(1), unit: 'count' },
 };
 
-/** Only the phones change an order, and the demo makes its own cut and repair. */
+/**
+ * A scenario variant without background clients and without scheduled events. Only the demo's own
+ * steps change an order, or cut and repair cables.
+ */
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
   'one-order': {
     settings: [
@@ -64,7 +67,11 @@ const marks = (client: string, amount: number, caption: string): DemoStep => ({
   caption,
 });
 
-/** The rider marks the order as delivered in Andheri. Later the kitchen, on the other side, marks it as cooked. */
+/**
+ * Builds a demo of two conflicting updates. The delivery rider marks an order as delivered in the
+ * partitioned site, Andheri. Later the kitchen, on the other side of the partition, marks it as
+ * cooked.
+ */
 const oneOrder = (
   id: string,
   strategy: string,
@@ -90,7 +97,10 @@ const oneOrder = (
 
 const START = 3.8;
 
-/** A step that waits for this hour of the story's clock, and then for its conditions. */
+/**
+ * Returns a demo step that waits until the fictional clock reaches the hour `time`, and then until
+ * the conditions hold.
+ */
 const at = (time: number, caption: string, ...when: Condition[]): DemoStep => ({
   after: Math.round(hour(time - START)),
   ...on(caption, ...when),
@@ -102,7 +112,8 @@ const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   strategy,
   from: hour(START),
   view: ORDER,
-  // By the end the logs agree again, and no longer show who was refused.
+  // Draw the requests instead of the replicas' logs. By the end the logs agree again, and no longer
+  // show which requests were refused.
   mechanism: {
     view: 'lanes',
     id: id === 'forward' ? 'merge' : 'night',
@@ -120,7 +131,10 @@ const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
 const SERVED: Condition = ['andheri-served', '>=', 1];
 const LOST: Condition = ['orders-lost', '>=', 1];
 const NONE_LOST: Condition = ['orders-lost', 'is', 0];
-/** An update on its way would look like a repair that failed. */
+/**
+ * The condition that all replicas hold the same value. Demos wait for it before a final caption,
+ * because an update that is still in flight would look like a failed repair.
+ */
 const REPLICAS_AGREE: Condition = ['replica-spread', 'is', 0];
 
 const PREDICTION = predict(

@@ -73,7 +73,8 @@ export const CONTROLS: Controls = {
       scoreboard: scoreboardOf(
         'neft',
         { reading: 'neft-unposted' },
-        // An order was only accepted, so declining it breaks no promise.
+        // A bank transfer order is only accepted for later processing, so declining it afterwards
+        // violates no guarantee.
         ideallyZero('neft-declined-later'),
       ),
     },

@@ -17,7 +17,10 @@ import type {
   Site,
 } from '../../../../engine/scenario/types.ts';
 
-/** The order matters: the list is treated as a ring, in which neighbouring cities share wallets. */
+/**
+ * The five cities. Their order matters, because the list is treated as a ring in which neighbouring
+ * cities share wallets.
+ */
 const SITES: readonly Site[] = [
   { id: 'mumbai', lon: 72.8777, lat: 19.076 },
   { id: 'delhi', lon: 77.209, lat: 28.6139 },
@@ -29,7 +32,7 @@ const SITES: readonly Site[] = [
 const CITIES = SITES.map(({ id }) => id);
 export const NORTH: readonly string[] = ['mumbai', 'delhi'];
 
-/** `time` is the one-way latency in ms. */
+/** The links between the cities. `time` is the one-way latency in ms. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['mumbai', 'delhi', 20],
   ['mumbai', 'bengaluru', 25],
@@ -66,16 +69,16 @@ const OF_FAMILY: Readonly<Record<string, number>> = { [CARD]: 500, [ACCOUNT]: 90
 const IN_EACH_WALLET = 500;
 const IN_EACH_ACCOUNT = 20_000;
 
-type Way = 'wallet' | 'cards' | 'neft';
+type PaymentMethod = 'wallet' | 'cards' | 'neft';
 
-/** The service that a client in `city` sends payments to. */
-const doorOf = (way: Way, city: string): string =>
+/** Returns the id of the service to which a client in `city` sends payments. */
+const entryServiceOf = (way: PaymentMethod, city: string): string =>
   ({ wallet: 'wallet', cards: `terminals-${city}`, neft: `orders-${city}` })[way];
 
-const person = (id: string, way: Way, city: string): ClientSettings => ({
+const person = (id: string, way: PaymentMethod, city: string): ClientSettings => ({
   id,
   site: city,
-  service: doorOf(way, city),
+  service: entryServiceOf(way, city),
   host: city,
   access: { kind: 'uniform', min: ms(1), max: ms(2) },
   // Card payments get a longer deadline, because the card terminal itself waits 2 s for the issuing bank.
@@ -94,7 +97,7 @@ const PHONES: readonly ClientSettings[] = [
   ...FAMILY.map(([name, city]) => ({ ...person(`${name}-neft`, 'neft', city), key: ACCOUNT })),
 ];
 
-function customer(number: number, way: Way, city: string, key: string): ClientSettings {
+function customer(number: number, way: PaymentMethod, city: string, key: string): ClientSettings {
   const [payMin, payMax] = way === 'wallet' ? [20, 100] : [100, 900];
   const times = { gapMin: 8 * SECOND, gapMax: 12 * SECOND, start: 10 * SECOND, end: 55 * SECOND };
   return {
@@ -124,11 +127,11 @@ const keysAt = (services: readonly string[], balance: (key: string) => number) =
   );
 
 /** The service that holds the accounts, replicated by Raft over all five cities. */
-const books = (way: Way, keys: KeySettings): ServiceSettings => ({
+const accountService = (way: PaymentMethod, keys: KeySettings): ServiceSettings => ({
   mode: 'cp',
   hosts: CITIES,
   initial: keysAt(
-    CITIES.map((city) => doorOf(way, city)),
+    CITIES.map((city) => entryServiceOf(way, city)),
     (key) => OF_FAMILY[key] ?? IN_EACH_ACCOUNT,
   ),
   keys: { [way]: keys },
@@ -139,14 +142,14 @@ const books = (way: Way, keys: KeySettings): ServiceSettings => ({
  * For one payment method, creates the service that receives payments in each city. Each service runs on one local host,
  * so it keeps working during a partition.
  */
-const doors = (way: Way, keys: KeySettings): Record<string, ServiceSettings> =>
+const entryServices = (way: PaymentMethod, keys: KeySettings): Record<string, ServiceSettings> =>
   Object.fromEntries(
     CITIES.map((city) => [
-      doorOf(way, city),
+      entryServiceOf(way, city),
       {
         mode: 'cp',
         hosts: [city],
-        initial: keysAt([doorOf(way, city)], () => 0),
+        initial: keysAt([entryServiceOf(way, city)], () => 0),
         keys: { [way]: keys },
         raft: { ...ELECTIONS, checkQuorum: false },
       },
@@ -190,10 +193,10 @@ export const paytm: Scenario = {
       keys: { [WALLET]: { kind: 'ledger', join: 'merge', limit: LIMIT } },
       raft: ELECTIONS,
     },
-    cards: books('cards', { kind: 'account' }),
-    neft: books('neft', { kind: 'clearing', every: BATCH }),
-    ...doors('cards', { kind: 'terminal' }),
-    ...doors('neft', { kind: 'orders' }),
+    cards: accountService('cards', { kind: 'account' }),
+    neft: accountService('neft', { kind: 'clearing', every: BATCH }),
+    ...entryServices('cards', { kind: 'terminal' }),
+    ...entryServices('neft', { kind: 'orders' }),
   },
   clients: CLIENTS,
   cuts: [

@@ -12,7 +12,10 @@ const count = (measure: 'requests' | 'ok', filter: Filter) =>
 const cutOff = (service: string) => ({ service, operation: 'write', minority: true }) as const;
 const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
-/** The partition of the bank's demos spans the batch at 10 s. */
+/**
+ * The time of the partition in the card and bank transfer demos. It is chosen so that the partition
+ * spans the settlement batch at 10 s.
+ */
 const BANK_CUT = ms(4000);
 const KABIR_ORDERS = ms(7000);
 
@@ -44,12 +47,16 @@ export const STORY_READINGS: Readings = {
   'family-neft-delay': { measure: 'postingDelay', key: ACCOUNT, unit: 'ms' },
 };
 
-/** Other customers start after the demos end, so that every count on the page is Kabir's and Divya's. */
+/**
+ * A setting that delays the background customers until the demos have ended, so that the page's
+ * counts cover only the clients Kabir and Divya.
+ */
 const FAMILY_ONLY = { path: 'clients.customer-*.workload.start', value: ms(25_000) };
 
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
   family: { timeline: [], settings: [FAMILY_ONLY] },
-  // The account starts with as much as the card, so that the two compare.
+  // Give the bank account the same initial balance as the card, so that the two demos can be
+  // compared.
   'equal-balances': {
     timeline: [],
     settings: [FAMILY_ONLY, { path: `services.neft.initial.${ACCOUNT}`, value: 500 }],
@@ -58,8 +65,10 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
 
 const cut: Action = { kind: 'cut', fibres: NORTH_OFF };
 const repair: Action = { kind: 'repair' };
-/** Every service has a leader this long after the start, or after a cut. */
-const ELECTION = ms(2000);
+/**
+ * The time that every service needs to elect a leader, after the run starts or after a partition.
+ */
+const ELECTION_TIME = ms(2000);
 
 const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['wallet-requests', 'is', 0]], caption: 'end.no-payments', continues: true },
@@ -70,11 +79,11 @@ const WALLET_ENDINGS: readonly Ending[] = [
 
 const bothPay = (id: string): Demo => ({
   id,
-  from: ELECTION,
+  from: ELECTION_TIME,
   view: { service: 'wallet', key: WALLET },
   steps: [
     { action: cut, caption: `demo.${id}.1` },
-    { wait: ELECTION, action: pays('divya', 200) },
+    { wait: ELECTION_TIME, action: pays('divya', 200) },
     { wait: ms(500), action: pays('kabir', 200), caption: `demo.${id}.2` },
     { wait: ms(1000), when: [['family-requests', '>=', 2]], action: repair },
     { wait: ms(1000), ...on(`demo.${id}.3`, ['convergence', '>=', 0]) },
@@ -91,7 +100,7 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
   mechanism: { view: 'values', id },
   steps: [
     { action: cut },
-    { wait: ELECTION, action: pays(`divya-${id}`, 400), caption: `demo.${id}.1` },
+    { wait: ELECTION_TIME, action: pays(`divya-${id}`, 400), caption: `demo.${id}.1` },
     { after: KABIR_ORDERS - BANK_CUT, action: pays(`kabir-${id}`, 300), caption: `demo.${id}.2` },
     { wait: ms(4000), action: repair },
     {

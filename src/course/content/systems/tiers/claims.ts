@@ -31,7 +31,7 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number, mean?: Claim['range']];
 
-const about = (variant: string, strategy: string, ...rows: Row[]): Claim[] =>
+const claimsFor = (variant: string, strategy: string, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range, mean]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
       `${variant}-${strategy}-${reading}`,
@@ -42,10 +42,12 @@ const about = (variant: string, strategy: string, ...rows: Row[]): Claim[] =>
   );
 
 /**
- * A tier makes 4.2 requests a second: 62 in a cut of 15 s, and up to 2 s more for messages under way and for detection.
+ * The expected number of unanswered requests at a site that is cut off once. A site sends 4.2
+ * requests a second, which makes 62 in a partition of 15 s. Messages in flight and failure
+ * detection add up to 2 s.
  */
 const ONE_CUT = [55, 78] as const;
-/** Only the way from the phone to its own replica and back. */
+/** The expected latency, in ms, of a read that the client's own replica answers alone. */
 const LOCAL = [2, 4] as const;
 
 function growth(variant: string, answered: Claim['range'] | number): Claim[] {
@@ -57,8 +59,9 @@ function growth(variant: string, answered: Claim['range'] | number): Claim[] {
 }
 
 export const CLAIMS: Claim[] = [
-  // A quorum of three replicas is one's own and the nearest other: one round trip on that cable.
-  ...about(
+  // With three replicas, a quorum consists of the client's own replica and its nearest neighbour.
+  // So a read takes one round trip on the cable between them.
+  ...claimsFor(
     'dry',
     'quorum',
     ['metro-wait', [70, 90]],
@@ -66,41 +69,48 @@ export const CLAIMS: Claim[] = [
     ['stale', 0],
     ['unanswered', 0],
   ),
-  // In each 6 s, replicas lag for 0.85 s in all: about 24 of the reads of 43 s.
-  ...about('dry', 'one', ['village-wait', LOCAL], ['stale', [12, 45]]),
-  // Each of the village's 7 writes needs 0.175 s to reach the town, and the metro's question 0.04 s. At 4 reads a
-  // second that makes 7 × 0.135 × 4 = 3.8 stale reads. The count is nearly Poisson: 0 in one run of 45, and above 11 in
-  // one of 1,500. The mean of 100 runs has a standard error of 0.2.
-  ...about(
+  // Some replica is out of date for 0.85 s in every 6 s, so about 24 reads are stale in the 43 s
+  // measured.
+  ...claimsFor('dry', 'one', ['village-wait', LOCAL], ['stale', [12, 45]]),
+  // Each of the village's 7 writes takes 0.175 s to reach the town, while the metro's read takes
+  // 0.04 s to get there. At 4 reads a second, that gives 7 × 0.135 × 4 = 3.8 stale reads. The count
+  // is nearly Poisson distributed: it is 0 in one run of 45, and above 11 in one run of 1,500. The
+  // mean of 100 runs has a standard error of 0.2.
+  ...claimsFor(
     'dry',
     'by-tier',
     ['metro-wait', [70, 90]],
     ['village-wait', LOCAL],
     ['metro-stale', [0, 11], [3, 4.6]],
   ),
-  // Three of five: the metro asks the other metros, and the village has to reach the metro.
-  ...about('dry', 'five', ['metro-wait', [38, 50]], ['village-wait', [405, 510]], ['stale', 0]),
-  // While the town's cable is cut, town and village are the majority.
-  ...about(
+  // A quorum is now three of five replicas. The metro forms one with the two other metros, while
+  // the village has to reach as far as the metro.
+  ...claimsFor('dry', 'five', ['metro-wait', [38, 50]], ['village-wait', [405, 510]], ['stale', 0]),
+  // While the cable between the metro and the town is cut, the town and the village form the
+  // majority, so the metro gets no answers.
+  ...claimsFor(
     'monsoon',
     'quorum',
     ['metro-unanswered', ONE_CUT],
     ['village-unanswered', ONE_CUT],
     ['stale', 0],
   ),
-  // The tier that is alone lacks the newest price two thirds of the time, and the other two a third: 160, and the lag.
-  ...about('monsoon', 'one', ['unanswered', 0], ['stale', [160, 240]]),
-  // Though it reads at QUORUM, the metro misses two of the village's prices for 2 s each in the first cut, and two
-  // more for 0.4 s: 4.8 s × 4 reads = 19, give or take three standard deviations of √19.
-  ...about(
+  // During a partition, the isolated site lacks the newest price two thirds of the time, and the
+  // other two sites a third of the time. That gives 160 stale reads, and replication lag adds some
+  // more.
+  ...claimsFor('monsoon', 'one', ['unanswered', 0], ['stale', [160, 240]]),
+  // The metro gets stale reads although it reads at QUORUM. It misses two of the village's prices
+  // for 2 s each in the first partition, and two more for 0.4 s each. That gives 4.8 s × 4 reads a
+  // second = 19, give or take three standard deviations of √19.
+  ...claimsFor(
     'monsoon',
     'by-tier',
     ['village-unanswered', 0],
     ['metro-unanswered', ONE_CUT],
     ['metro-stale', [6, 32]],
   ),
-  // The three metros are always the majority, so the village is without one in both cuts.
-  ...about(
+  // The three metros always form the majority, so the village lacks a quorum in both partitions.
+  ...claimsFor(
     'monsoon',
     'five',
     ['metro-unanswered', 0],
@@ -108,8 +118,9 @@ export const CLAIMS: Claim[] = [
     ['village-unanswered', [118, 145]],
     ['stale', 0],
   ),
-  // The metro makes 83 requests in the flood, and may lose those of an election or two.
+  // The metro sends 83 requests during the partition. A few may fail during one or two elections.
   ...growth('grow-early', [45, 90]),
-  // The change needs a majority of the old three.
+  // No request is answered, because a membership change during the partition cannot get a majority
+  // of the three old voters.
   ...growth('grow-late', 0),
 ];

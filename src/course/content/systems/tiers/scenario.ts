@@ -1,4 +1,7 @@
-/** The price of onions, kept in a metro, a tier-2 town and a village that hang on one chain of cables. */
+/**
+ * A service that stores the price of onions in three places with very different networks: a metro
+ * (large city), a town and a village. The three sites are linked in a chain.
+ */
 import { SECOND } from '../../../../engine/model.ts';
 import { CITY_ACCESS, cable, ms } from '../../../../engine/scenario/common.ts';
 import type {
@@ -13,7 +16,10 @@ export const SERVICE = 'prices';
 export const KEY = 'onions';
 export const TIERS = ['metro', 'town', 'village'];
 
-/** The metro is Mumbai, the town Nagpur, and the village lies in Odisha. */
+/**
+ * The sites. The metro is Mumbai, the town is Nagpur, and the village is in Odisha. Two more metros
+ * hold replicas only if the service has five.
+ */
 const SITES = [
   { id: 'metro', lon: 72.8777, lat: 19.076 },
   { id: 'town', lon: 79.0882, lat: 21.1458 },
@@ -22,7 +28,7 @@ const SITES = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716 },
 ];
 
-/** Each cable's range of round trips in the dry season, in ms. */
+/** The cables, each with the range of its round-trip time in the dry season, in ms. */
 const LINKS = [
   { from: 'metro', to: 'town', min: 50, max: 100 },
   { from: 'town', to: 'village', min: 200, max: 500 },
@@ -43,7 +49,10 @@ const FLOODS = [
   { id: 'flood-town-over', kind: 'heal', at: REPAIR, fibres: ['town-line'] },
 ] satisfies Scenario['timeline'];
 
-/** Triples every cable's latency, and cuts first the village's cable and then the town's. */
+/**
+ * Settings that triple every cable's latency, and cut first the village's cable and then the
+ * town's.
+ */
 export const MONSOON_SEASON: Setting[] = [
   ...LINKS.flatMap(({ to, min, max }) => [
     { path: `fibres.${to}-line.latency.min`, value: 3 * oneWay(min) },
@@ -53,7 +62,8 @@ export const MONSOON_SEASON: Setting[] = [
 ];
 
 /**
- * Longer than a read and its repair from the village in the monsoon, so that only a cut leaves a request unanswered.
+ * The timeout of requests. It is longer than the slowest read with read repair (from the village,
+ * in the monsoon), so that only a partition leaves a request unanswered.
  */
 const DEADLINE = 4 * SECOND;
 
@@ -77,7 +87,10 @@ const READING: Workload = {
   payMax: 2500,
 };
 
-/** Each tier has 20 buyers, who read four times a second in all. The three traders take turns to set the price. */
+/**
+ * The background clients. Each of the three sites has 20 buyers, who together read four times a
+ * second, and one trader. The traders take turns to set the price.
+ */
 const CROWD = TIERS.flatMap((tier, turn): ClientSettings[] => [
   {
     ...person(`trader-${turn + 1}`, tier),
@@ -103,9 +116,13 @@ const set = (path: string, value: Setting['value']): Setting => ({
 const level = (name: string): Setting[] => [set('read', name), set('write', name)];
 
 export const FLOOD = { from: 20 * SECOND, to: REPAIR };
+/** The two times at which the cluster may grow to five replicas: before the flood, or during it. */
 export const GROWTH = { early: 12 * SECOND, late: 24 * SECOND };
 
-/** Under Raft, the three voters are told at `at` to become five. One flood takes both lines. */
+/**
+ * Returns a scenario variant that runs Raft, and starts a membership change from three to five
+ * voters at time `at`. A flood cuts the village's and the town's cables together.
+ */
 export function growingAt(at: number) {
   const hosts = SITES.map(({ id }) => id);
   const fibres = ['village-line', 'town-line'];
@@ -117,7 +134,8 @@ export function growingAt(at: number) {
   return {
     settings: [
       set('mode', 'cp'),
-      // Raft has no levels, so no strategy may switch the policy on.
+      // Keep the policy off even under the `by-tier` strategy, because the policy sets consistency
+      // levels, which Raft does not have.
       { path: 'strategies.by-tier.0.value', value: true },
       set('hosts', hosts),
       set('raft.members', TIERS),

@@ -16,8 +16,11 @@ export const SPREAD: Mechanism = {
   hosts: TIERS,
 };
 
-/** The monsoon's picture begins a little before the first cut, so that its first step has requests to show. */
-const RAIN = VILLAGE_CUT - 5 * SECOND;
+/**
+ * The start time of the diagram in the monsoon demos. It is a little before the first partition, so
+ * that the first step already has requests to show.
+ */
+const MONSOON_DIAGRAM_START = VILLAGE_CUT - 5 * SECOND;
 
 export const STORY_READINGS: Readings = {
   'metro-answers': { measure: 'ok', site: 'metro', unit: 'count' },
@@ -29,14 +32,17 @@ export const STORY_READINGS: Readings = {
   },
 };
 
-/** A season's demos end at the same moment, so that their counts compare. */
+/**
+ * Builds a demo in the dry season. These demos all end at the same time, so that their counts can
+ * be compared.
+ */
 const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy: id,
   boards: [],
   from: START + 2 * SECOND,
   steps: [
-    // By now the village's first price has reached every board.
+    // Delay the caption until the village's first price has reached every replica.
     { after: ms(3500), caption: `demo.${id}.1` },
     ...steps,
     { after: 28 * SECOND, when: [['metro-answers', '>=', 1]], caption: `demo.${id}.3` },
@@ -51,7 +57,7 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo =>
     chapter: 'monsoon',
     strategy,
     variant: 'monsoon',
-    mechanism: { view: 'lanes', id: 'monsoon', by: 'time', lanes, from: RAIN },
+    mechanism: { view: 'lanes', id: 'monsoon', by: 'time', lanes, from: MONSOON_DIAGRAM_START },
     from: VILLAGE_CUT - SECOND,
     steps: [
       { caption: `demo.${id}.1` },

@@ -14,9 +14,9 @@ const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
  * Selects reads at the northern stations during the partition. Skips the first 500 ms, to allow for failure detection
  * or an election.
  */
-const noticed = { ...north, from: CUT.from + ms(500) };
+const northAfterDetection = { ...north, from: CUT.from + ms(500) };
 /** Selects reads from Dadar station northwards during the partition, after allowing 1 s for an election. */
-const led = { ...fromDadar, from: CUT.from + ms(1000) };
+const fromDadarAfterElection = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;
 
@@ -25,14 +25,14 @@ export const READINGS = {
   'slowest-read': { measure: 'latency', percentile: 100, ...reads, unit: 'ms' },
   'stale-reads': { measure: 'staleReads', ...reads, unit: 'count' },
   'age-violations': { measure: 'ageViolations', unit: 'count' },
-  'north-requests': { measure: 'requests', ...noticed, unit: 'count' },
-  'north-ok': { measure: 'ok', ...noticed, unit: 'count' },
+  'north-requests': { measure: 'requests', ...northAfterDetection, unit: 'count' },
+  'north-ok': { measure: 'ok', ...northAfterDetection, unit: 'count' },
   'north-availability': { measure: 'availability', ...north, unit: 'share' },
   'north-stale-reads': { measure: 'staleReads', ...north, unit: 'count' },
   'north-staleness': { measure: 'staleness', ...north, unit: 'ms' },
   'north-age': { measure: 'age', ...north, unit: 'ms' },
   'south-availability': { measure: 'availability', ...south, unit: 'share' },
-  'from-dadar-availability': { measure: 'availability', ...led, unit: 'share' },
+  'from-dadar-availability': { measure: 'availability', ...fromDadarAfterElection, unit: 'share' },
   'from-dadar-stale-reads': { measure: 'staleReads', ...fromDadar, unit: 'count' },
   'announcements-ok': { measure: 'ok', ...announcements, unit: 'count' },
   'platform-ok': { measure: 'ok', ...platform, unit: 'count' },

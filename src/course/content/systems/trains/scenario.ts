@@ -20,10 +20,11 @@ const STATIONS: readonly Site[] = [
 ];
 const HOSTS = STATIONS.map(({ id }) => id);
 export const NORTH = 'dadar-andheri';
+/** The cable whose cut leaves the control room on the minority side. */
 export const CONTROL = 'mumbai-central-dadar';
 
-/** A client that connects to the replica at its own station. */
-const at = (station: string, id: string, more: Partial<ClientSettings>): ClientSettings => ({
+/** Returns a client that connects to the replica at its own station. */
+const clientAt = (station: string, id: string, more: Partial<ClientSettings>): ClientSettings => ({
   id,
   site: station,
   service: 'boards',
@@ -34,7 +35,7 @@ const at = (station: string, id: string, more: Partial<ClientSettings>): ClientS
 });
 
 /** The client through which the user makes train announcements. */
-export const announcer = at('mumbai-central', 'announcer', { key: 'expected' });
+export const announcer = clientAt('mumbai-central', 'announcer', { key: 'expected' });
 
 const PASSENGERS = 4;
 const looksUp: Workload = {
@@ -50,7 +51,7 @@ const looksUp: Workload = {
 
 const passengers = HOSTS.flatMap((station) =>
   Array.from({ length: PASSENGERS }, (_, i) =>
-    at(station, `${station}-${i + 1}`, { workload: looksUp }),
+    clientAt(station, `${station}-${i + 1}`, { workload: looksUp }),
   ),
 );
 
@@ -112,10 +113,10 @@ export const trains: Scenario = {
   },
   clients: [
     announcer,
-    at('borivali', 'kabir', { key: 'expected', onlyReads: true }),
-    at('churchgate', 'meera', { key: 'expected', onlyReads: true }),
-    at('mumbai-central', 'control-room', { workload: announces }),
-    at('andheri', 'station-master', { key: 'platform' }),
+    clientAt('borivali', 'kabir', { key: 'expected', onlyReads: true }),
+    clientAt('churchgate', 'meera', { key: 'expected', onlyReads: true }),
+    clientAt('mumbai-central', 'control-room', { workload: announces }),
+    clientAt('andheri', 'station-master', { key: 'platform' }),
     ...passengers,
   ],
   cuts: [

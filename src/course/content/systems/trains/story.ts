@@ -23,7 +23,8 @@ export const STORY_READINGS: Readings = {
 };
 
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
-  // The control room is silent, so that the boards change only when the announcer speaks.
+  // Disable the control room's workload, so that the display boards change only when the demo makes
+  // an announcement.
   quiet: {
     timeline: [],
     settings: [{ path: 'clients.control-room.workload.start', value: trains.duration }],
@@ -47,9 +48,10 @@ const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
   host: 'borivali',
   steps: [
     { action: { kind: 'cut', fibres: [NORTH] }, caption: `demo.${id}.1` },
-    // The south may have to elect a leader first.
+    // Wait before announcing the delay, because the southern replicas may first have to elect a
+    // leader.
     { wait: ms(2000), action: announceDelay, caption: `demo.${id}.2` },
-    // Every row ends at the same time, past the staleness bound of 10 s.
+    // End every demo at the same time, after the 10 s staleness bound has been exceeded.
     { after: ms(16_000), when, action: kabirReads, caption: `demo.${id}.3` },
   ],
   endings: [{ caption: `end.${id}` }],

@@ -7,6 +7,7 @@ import { CUT } from './scenario.ts';
 const payments = { operation: 'write' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
+/** Key patterns for the accounts at the two banks that are not cut off. */
 export const OTHER_BANKS = [addressOf('*', 'mumbai'), addressOf('*', 'delhi')];
 /** Selects payments between the unaffected banks, from the first timeout until 10 s after the partition heals. */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to: ms(110_000) };

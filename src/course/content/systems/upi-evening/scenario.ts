@@ -4,7 +4,7 @@ import type { Scenario, Workload } from '../../../../engine/scenario/types.ts';
 import { BANKS, BANK_LINE, CHECKS, addressOf, network } from '../upi/scenario.ts';
 import type { BankCity } from '../upi/scenario.ts';
 
-/** Customers per bank. */
+/** The number of background customers per bank. */
 const CROWD = 80;
 const crowdNames = BANKS.flatMap((city) =>
   Array.from({ length: CROWD }, (_, i) => [`${city}-${i + 1}`, city] as const),

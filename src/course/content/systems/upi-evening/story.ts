@@ -47,7 +47,10 @@ export const LOAD = {
   lanes: [{ id: 'others', key: OTHER_BANKS, payee: OTHER_BANKS }, { id: 'bengaluru' }],
 } satisfies Mechanism;
 
-/** Every demo ends just before the repair, so that the rows count the same payments. */
+/**
+ * Builds a demo of the bank's outage. Every demo ends just before the partition heals, so that the
+ * rows of the results table count the same payments.
+ */
 const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
@@ -56,12 +59,16 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   steps: lasting(CUT.to - CUT.from - ms(100), steps),
   endings: [{ caption: `end.${id}` }],
 });
-/** By now the first payments hang. */
+/**
+ * The demo step that announces the partition. It is delayed by 3 s, until the first payments are
+ * visibly stuck.
+ */
 const CUT_OFF = { after: ms(3000), caption: 'say.cut' };
 
 export const STORY: SystemStory = {
   exercise: {
-    // Between 2 s and 16 s the outcome depends on the seed.
+    // No polling interval between 2 s and 16 s is offered, because the outcome there depends on the
+    // seed.
     options: [500, 1000, 2000, 16_000, 45_000].map((pause) => ({
       id: `every-${pause}`,
       strategy: 'storm',
@@ -70,7 +77,8 @@ export const STORY: SystemStory = {
         value: ms(pause),
       })),
     })),
-    // The switch works off its backlog after the repair, and bystanders may be refused only then.
+    // Judge the run long after the partition heals. The payment switch processes its backlog then,
+    // and may refuse other banks' customers only at that point.
     at: ms(164_000),
     goal: ['bystanders-refused', 'is', 0],
     price: 'news-delay',

@@ -44,6 +44,7 @@ const sliders: Slider[] = [
   toggle('limit', slowAndLimit!.slice(slow!.length)),
 ];
 
+/** The scoreboard rows that count pending and timed-out payments. */
 export const PENDING_ROWS = [
   { reading: 'pending-now' },
   {

@@ -8,14 +8,14 @@ import { STORY, STORY_READINGS, pays } from './story.ts';
 const PAID_AT = ms(3000);
 const payment = { ...pays('meera', 'divya'), at: PAID_AT };
 
-const ALONE = 'switch-mumbai';
+const ONLY_SWITCH_HOST = 'switch-mumbai';
 const alone = [
-  { path: 'services.switch.hosts', value: [ALONE] },
+  { path: 'services.switch.hosts', value: [ONLY_SWITCH_HOST] },
   { path: 'services.switch.raft.checkQuorum', value: false },
-  ...upi.clients.map(({ id }) => ({ path: `clients.${id}.host`, value: ALONE })),
+  ...upi.clients.map(({ id }) => ({ path: `clients.${id}.host`, value: ONLY_SWITCH_HOST })),
 ];
 
-/** The coordinator crashes once both banks have voted yes. */
+/** Crashes the two-phase commit coordinator as soon as both banks have voted yes. */
 const crashLeader = {
   service: 'switch',
   from: PAID_AT,
@@ -33,7 +33,7 @@ export const UPI: SystemRecord = {
     alone: { settings: alone, timeline: [payment], crashLeader },
     'alone-gone': {
       settings: alone,
-      timeline: [payment, { kind: 'crash', at: PAID_AT + ms(20), host: ALONE }],
+      timeline: [payment, { kind: 'crash', at: PAID_AT + ms(20), host: ONLY_SWITCH_HOST }],
     },
   },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },

@@ -22,7 +22,7 @@ const CITIES: readonly Site[] = [
   { id: 'hyderabad', lon: 78.4867, lat: 17.385 },
   { id: 'chennai', lon: 80.2707, lat: 13.0827 },
 ];
-/** `time` is the one-way latency in milliseconds. */
+/** The links between the cities. `time` is the one-way latency in milliseconds. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['mumbai', 'delhi', 20],
   ['mumbai', 'bengaluru', 25],
@@ -56,7 +56,7 @@ const WORK = ms(5);
  * For each city, the nearest host of the payment switch (the service that routes payments between banks). `min` and
  * `max` bound the latency from the city's clients to that host, in milliseconds.
  */
-const DOOR: Readonly<
+const NEAREST_SWITCH_HOST: Readonly<
   Record<BankCity, { readonly host: string; readonly min: number; readonly max: number }>
 > = {
   mumbai: { host: 'switch-mumbai', min: 1, max: 2 },
@@ -67,10 +67,11 @@ const DOOR: Readonly<
 /** UPI's response time limit (NPCI circular, April 2025). */
 const DEADLINE = 15 * SECOND;
 
+/** Returns the key of a customer's account at the bank in `city`. */
 export const addressOf = (name: string, city: BankCity): string => `${bankServiceOf(city)}:${name}`;
 
 function customer(id: string, city: BankCity, workload?: Workload): ClientSettings {
-  const { host, min, max } = DOOR[city];
+  const { host, min, max } = NEAREST_SWITCH_HOST[city];
   return {
     id,
     site: city,

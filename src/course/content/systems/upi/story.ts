@@ -63,7 +63,10 @@ export const MONEY_ENDINGS: readonly Ending[] = [
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };
 
-/** Meera pays while the replies of Divya's bank are lost. By 3 s every service has a leader. */
+/**
+ * Builds a demo in which Meera pays Divya while the replies of Divya's bank are lost. It starts at
+ * 3 s, when every service has a leader.
+ */
 const payment = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   from: ms(3000),

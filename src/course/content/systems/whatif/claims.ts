@@ -36,7 +36,7 @@ const cutCp = (strategy: string) => on({ strategy });
 const cutAp = (strategy: string) => on({ variant: 'ap', strategy });
 
 /** A range of ±10 % around `time` (in ms), rounded to whole nanoseconds. */
-const about = (time: number): Range => [
+const roughly = (time: number): Range => [
   Math.round(time * 900_000) / 1_000_000,
   Math.round(time * 1_100_000) / 1_000_000,
 ];
@@ -49,16 +49,16 @@ const AT_LEAST_800: Range = [800, 12_000];
 const BEFORE_HEAL = { at: ms(30_000) - 1 };
 
 export const CLAIMS = [
-  wholeCp('today')('today-cp-p50', 'payment-p50', about(127)),
-  wholeAp('today')('today-ap-p50', 'payment-p50', about(41)),
-  wholeCp('radio')('radio-cp-p50', 'payment-p50', about(87)),
-  wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
-  wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
-  wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
+  wholeCp('today')('today-cp-p50', 'payment-p50', roughly(127)),
+  wholeAp('today')('today-ap-p50', 'payment-p50', roughly(41)),
+  wholeCp('radio')('radio-cp-p50', 'payment-p50', roughly(87)),
+  wholeAp('radio')('radio-ap-p50', 'payment-p50', roughly(2.3)),
+  wholeCp('straight')('straight-cp-p50', 'payment-p50', roughly(25)),
+  wholeAp('straight')('straight-ap-p50', 'payment-p50', roughly(2.3)),
   // Each network hop takes 1 µs in this strategy. An AP payment needs 4 hops. A CP payment needs 16: those 4, plus 6 for
   // the round trip to the leader and 6 for the leader's round trip to a majority.
-  wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
-  wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
+  wholeCp('nothing')('nothing-cp-p50', 'payment-p50', roughly(0.016)),
+  wholeAp('nothing')('nothing-ap-p50', 'payment-p50', roughly(0.004)),
 
   // How many ms slower the median payment is under CP than under AP. The gap comes from the distance between cities, so
   // straight-line fibre shrinks it but faster mobile links do not.

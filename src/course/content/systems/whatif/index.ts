@@ -6,9 +6,12 @@ import { whatif } from './scenario.ts';
 import { STORY, STORY_READINGS, WAITS } from './story.ts';
 
 const AP = { path: 'services.main.mode', value: 'ap' };
-const WHOLE = whatif.timeline.map(({ id }) => ({ path: `timeline.${id!}.off`, value: true }));
+const NO_PARTITION = whatif.timeline.map(({ id }) => ({ path: `timeline.${id!}.off`, value: true }));
 
-/** Makes `host` the first leader by starting it with an expired election timer. */
+/**
+ * Returns a setting that makes `host` the first leader, by starting it with an expired election
+ * timer.
+ */
 const leader = (host: string) => ({
   path: `services.main.raft.start.${host}.elapsed`,
   value: ms(800),
@@ -22,10 +25,10 @@ export const WHATIF: SystemRecord = {
     cp: {},
     ap: { settings: [AP] },
     // CP latency depends on where the leader is, so pin it to a city instead of leaving it to chance.
-    'whole-mumbai': { settings: [...WHOLE, leader('mumbai-1')] },
-    'whole-delhi': { settings: [...WHOLE, leader('delhi-1')] },
-    'whole-bengaluru': { settings: [...WHOLE, leader('bengaluru-1')] },
-    'whole-ap': { settings: [...WHOLE, AP] },
+    'whole-mumbai': { settings: [...NO_PARTITION, leader('mumbai-1')] },
+    'whole-delhi': { settings: [...NO_PARTITION, leader('delhi-1')] },
+    'whole-bengaluru': { settings: [...NO_PARTITION, leader('bengaluru-1')] },
+    'whole-ap': { settings: [...NO_PARTITION, AP] },
     'storm-mumbai': { settings: [leader('mumbai-1')] },
   },
   readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },

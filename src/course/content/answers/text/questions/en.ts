@@ -2,7 +2,7 @@ import type { QuestionId } from '../../questions.ts';
 
 interface QuestionText {
   readonly question: string;
-  /** Two sentences. */
+  /** The short answer to the question, in two sentences. */
   readonly answer: string;
 }
 

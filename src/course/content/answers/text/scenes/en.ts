@@ -22,7 +22,7 @@ export const en = {
     cut: 'A partition leaves Asha with two of the five replicas, and Ravi with three.',
     race: 'Nothing has failed. Asha and Ravi pay at the same instant.',
   },
-  /** The names of each scene's runs. */
+  /** The labels of the simulation runs that each scene plays, keyed by scene id. */
   runs: {
     'slow-disk': ['The leader sends no heartbeats during fsync'],
     'uncommitted-entry': ['Worli wins: it has the entry', 'Andheri wins: it lacks the entry'],
@@ -65,7 +65,10 @@ export const en = {
     'hints-count-towards-quorum': ['W = 5, R = 1: only copies count', 'Bug: hints count too'],
     'first-answer-wins': ['The newest answer wins', 'Bug: the first answer wins'],
   },
-  /** By scene, one for each step. With null, a step of a lesson keeps that lesson's caption. */
+  /**
+   * Each scene's captions, one per step. If a step is taken from a lesson, null keeps the lesson's
+   * own caption.
+   */
   captions: {
     'majority-enough': [
       'Andheri and Vashi are down. Asha’s payment reaches three of five, a majority, and is confirmed.',
