@@ -170,7 +170,8 @@ export const indexOnPath = (item: ChapterItem): number =>
  * of the course.
  */
 export const chapterNumberOf = (item: CourseItem): number =>
-  CHAPTERS.findIndex(({ items }) => items.some((candidate) => nameOf(candidate) === nameOf(item))) + 1;
+  CHAPTERS.findIndex(({ items }) => items.some((candidate) => nameOf(candidate) === nameOf(item))) +
+  1;
 
 /**
  * Returns the chapter that a query string such as `?learn=chapter-3` or `?practice=chapter-3`

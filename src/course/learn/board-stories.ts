@@ -4,7 +4,10 @@ import type { Language } from '../../ui/text/load.ts';
 import type { ListedItem } from '../../ui/kit/feature.ts';
 import { loadLearn } from '../lesson/views/text/load.ts';
 
-/** The stories that the whiteboard lists. Each plays as a lesson. */
+/**
+ * Returns the items of the whiteboard's list of stories (scripted example runs). Opening an item
+ * starts that story as a lesson.
+ */
 export async function boardStories(language: Language): Promise<ListedItem[]> {
   const texts: Readonly<Record<string, { title: string }>> = (await loadLearn(language)).lessons;
   return STORIES.map((lesson) => ({

@@ -1,4 +1,7 @@
-/** The essay inside the app, where it also works offline and in the single file. `?cap=proof` opens it at that section. */
+/**
+ * Shows the essay on the CAP theorem as a page of the app, so that it is also available offline and
+ * in the single-file build. An address such as `?cap=proof` opens the essay at that section.
+ */
 import { useEffect, useRef, useState } from 'react';
 import { browserFigurePorts } from '../figure/run/browser-ports.ts';
 import { placeOn } from '../../app/state/page-place.ts';
@@ -35,13 +38,17 @@ export function CapPage() {
         text={text}
         siteUrl={host.siteUrl}
         Heading="h3"
-        renderFigure={(figure) => <NearFigure host={host} figure={figure} />}
+        renderFigure={(figure) => <LazyFigure host={host} figure={figure} />}
       />
     </LearnPage>
   );
 }
 
-function NearFigure(props: LiveFigureProps) {
+/**
+ * Renders an interactive figure only once it comes near the viewport, and an empty placeholder
+ * until then.
+ */
+function LazyFigure(props: LiveFigureProps) {
   const place = useRef<HTMLDivElement>(null);
   const [isNear, setNear] = useState(false);
   useEffect(

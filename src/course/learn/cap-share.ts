@@ -3,7 +3,11 @@ import type { PageContent } from '../../ui/kit/feature.ts';
 import { ESSAY_PAGES } from '../essay/files.ts';
 import { publicUrl } from '../../ui/share/public-url.ts';
 
-/** The essay's own page is lighter than the app, and has its own preview. A single file has no such page. */
+/**
+ * Returns the link for sharing the essay. It points to the essay's standalone page, which is
+ * smaller than the app and has its own link preview. The single-file build has no such page, so
+ * there the link opens the essay inside the app.
+ */
 export function essayShareContent({ store }: App): PageContent {
   const isFile = publicUrl() ? /\.html?$/.test(publicUrl()) : import.meta.env.MODE === 'single';
   const query = isFile ? '?cap' : `cap/${ESSAY_PAGES[store.getState().language]}`;

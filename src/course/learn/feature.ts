@@ -72,7 +72,8 @@ export const feature: Feature = {
   provides: {
     offerNextStep(app) {
       if (!readMark(app.storage, COURSE_MARK)) return;
-      // If the download fails, Learn still leads to the next step.
+      // Ignore a failed download. The learner can still reach the next item of the course from the
+      // Learn page.
       import('./course/offer.ts')
         .then(({ offerNextStep }) => offerNextStep(app))
         .catch(() => undefined);

@@ -37,6 +37,10 @@ export const INTERVIEW_DEMOS: Readonly<
   proof: ['beat', 'twoMachines'],
 };
 
+/**
+ * For each interview question, the systems (scenarios modelled on real services) that illustrate
+ * it.
+ */
 export const INTERVIEW_SYSTEMS: Readonly<
   Record<QuestionId, readonly { readonly system: string }[]>
 > = {
@@ -59,12 +63,19 @@ export const INTERVIEW_SYSTEMS: Readonly<
   proof: [{ system: 'trains' }],
 };
 
-const SECONDS = 30;
+const ANSWER_SECONDS = 30;
 
-/** Interviews are mostly held in English. */
+/**
+ * Loads the English questions and answers. They are offered in every language, because interviews
+ * are mostly held in English.
+ */
 const loadEnglish = async () => (await import('./text/card/en.ts')).en.interview.questions;
 
-/** `?interview=acid` opens that card with its answer. The page gets its tick when every question has been rehearsed. */
+/**
+ * The page for rehearsing interview questions. An address such as `?interview=acid` opens that
+ * question with its answer. The page counts as finished in the course once every question has been
+ * rehearsed.
+ */
 export function InterviewPage() {
   const context = useLessonTextContext();
   const { storage } = useShell().app;
@@ -101,7 +112,10 @@ export function InterviewPage() {
   );
 }
 
-/** The seconds left on a question's timer. Null before it starts; at 0 the model answer is shown. */
+/**
+ * Returns the seconds left on a question's timer, and a setter. The value is null before the timer
+ * starts. At 0, the model answer is shown.
+ */
 function useCountdown(initial: number | null) {
   const [left, setLeft] = useState(initial);
   useEffect(() => {
@@ -122,9 +136,13 @@ export function InterviewQuestion({
 }: LessonTextProps & {
   readonly questionId: QuestionId;
   readonly isInChapter?: boolean;
+  /** The id of the question that the page's address names, if any. */
   readonly addressed?: string | undefined;
   readonly isRehearsed?: boolean;
-  /** Called when the learner has tried the question, and says that their answer had the points of ours. */
+  /**
+   * Called when the learner has tried the question and confirms that their answer covered the
+   * points of the model answer.
+   */
   readonly onRehearsed?: () => void;
 }) {
   const { interview: text } = textContext.text;
@@ -171,7 +189,7 @@ export function InterviewQuestion({
           className={left === null ? 'button' : 'button quiet'}
           onClick={() => {
             setTried(true);
-            setLeft(SECONDS);
+            setLeft(ANSWER_SECONDS);
           }}
         >
           {text.yourself}

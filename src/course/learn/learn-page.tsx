@@ -9,10 +9,10 @@ import './learn-page.css';
 
 const COURSE = { id: 'learn', title: { en: 'Course', 'hi-Latn': 'Course', hi: 'कोर्स' } };
 
-/** The pages that have no tab, each with the tab under which it stands. */
+/** Maps each page that has no tab of its own to the tab that is highlighted for it. */
 const TAB_OF: Readonly<Record<string, string>> = { interview: 'practice', databases: 'library' };
 
-/** The frame of Learn's pages, with the links between them. */
+/** The common layout of the pages in the Learn section, with the tabs that link them. */
 export function LearnPage(props: {
   readonly title: string;
   readonly introduction?: string;

@@ -1,4 +1,7 @@
-/** Learn's content, as the search finds it. */
+/**
+ * Builds the search index's entries for the Learn section: glossary terms, lessons, the essay,
+ * databases and puzzles.
+ */
 import { DATABASE_MODELS } from '../content/answers/database-models.ts';
 import { DATABASES, DATABASE_IDS } from '../content/answers/databases.ts';
 import { CLASSIC_SCENES } from '../content/classics/index.ts';
@@ -27,10 +30,13 @@ import { loadGlossary } from './glossary/text/load.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
-/** What people ask of a database, although its text avoids labelling it. */
+/**
+ * Extra search keywords for every database. People search for these labels, although the databases'
+ * descriptions deliberately avoid them.
+ */
 const CAP_LABELS = 'CAP, CP, AP, consistency, availability, partition, consistency model';
 
-/** The subjects of lessons and scenes whose titles do not name them. */
+/** Extra search keywords for lessons whose titles do not name their subject. */
 const LESSON_ALIASES: Readonly<Record<string, readonly string[]>> = {
   election: ['leader election', 'leader failure'],
   'match-result': ['replication lag'],
@@ -39,7 +45,10 @@ const LESSON_ALIASES: Readonly<Record<string, readonly string[]>> = {
   pending: ['payment failed', 'charged twice'],
 };
 
-/** The keys of what a step teaches. A bet's options are left out, since most are false. */
+/**
+ * Returns the text keys of a step's explanations, for indexing. The options of a prediction
+ * question are left out, because most of them are false statements.
+ */
 const taughtIn = ({ result, bet, exercise }: LessonStep): (string | undefined)[] => [
   result,
   bet?.question,
@@ -104,7 +113,7 @@ async function termEntries(language: Language): Promise<SearchEntry[]> {
       kind: 'term',
       id: term,
       title,
-      // A name such as “Consistency, linearizable” is two names.
+      // Split a name such as “Consistency, linearizable” into separate aliases.
       aliases: [gloss, ...title.split(/[,;(]/).filter((name) => name.length > 3 && name !== title)],
       summary: firstSentence(definition),
       text: [definition],
@@ -149,7 +158,8 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
   const { databases: text, text: recorded } = await loadRecordingWords(language);
   const databases = DATABASE_IDS.map((id): SearchEntry => {
     const { summary, model } = text.databases[id];
-    // The later sentences list what is left out, and must not be found as if it were there.
+    // Index only the first sentence. The later sentences list what the model leaves out, and a
+    // search for those features should not find this database.
     const [modelled] = model.split(/[.।] /);
     return {
       kind: 'database',

@@ -6,7 +6,10 @@ import { useShell } from '../../ui/kit/context.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 
-/** Takes a question to the search page, which downloads its index only then. */
+/**
+ * A search box that opens the search page with the user's query. The search index is not downloaded
+ * until that page opens.
+ */
 export function SearchField({ prompt }: { readonly prompt: string }) {
   const { app, language } = useShell();
   const [query, setQuery] = useState('');

@@ -2,7 +2,10 @@ import { lessonsOf } from '../lesson/lessons.ts';
 import { readLessonText } from '../lesson/links.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 
-/** My work keeps no lessons, but a lesson's file opens like any other. */
+/**
+ * Lets the My work page open a lesson file like any other file. Lessons are not saved in My work,
+ * so the other members do nothing.
+ */
 export const workForm: WorkItemOpener = {
   kinds: [],
   open: () => 'unreadable',

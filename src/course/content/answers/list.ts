@@ -85,7 +85,8 @@ export const sceneNamed = ({ subject, scene }: Answer): SceneScript | Excerpt =>
     ? DATABASE_MODELS[scene as DatabaseModelId].scene
     : SCENES[scene as SceneId];
 
-export const answerAt = (id: string): Answer | undefined => ANSWERS.find((candidate) => candidate.id === id);
+export const answerAt = (id: string): Answer | undefined =>
+  ANSWERS.find((candidate) => candidate.id === id);
 
 export const lessonIdOf = ({ id }: Answer): string => ANSWER_PREFIX + id;
 

@@ -139,8 +139,10 @@ export function lessonOfScript(id: string, script: SceneScript): Lesson {
   const startsAt = Math.min(...firstInterventions.map(({ at }) => at)) - LEAD_IN;
   const steps = script.steps.map((stepScript, index): LessonStep => {
     const { assertions, mechanism, until = firstRun.at(-1)!.until! } = stepScript;
-    const from = stepScript.restart || index === 0 ? startsAt : micros(script.steps[index - 1]!.until!);
-    const runCount = 1 + script.steps.slice(0, index + 1).filter((earlier) => earlier.restart).length;
+    const from =
+      stepScript.restart || index === 0 ? startsAt : micros(script.steps[index - 1]!.until!);
+    const runCount =
+      1 + script.steps.slice(0, index + 1).filter((earlier) => earlier.restart).length;
     const runs = Array.from({ length: runCount }, (_, run) => `run${run + 1}`);
     const figure = {
       kind: 'events',
@@ -151,10 +153,12 @@ export function lessonOfScript(id: string, script: SceneScript): Lesson {
     return {
       caption: `step${index + 1}`,
       ...(stepScript.restart && { restart: true, run: runOf(script, stepScript.restart) }),
-      interventions: (stepScript.interventions?.flat() ?? firstInterventions).map(({ at, ...act }) => ({
-        ...act,
-        after: Math.max(0, at - from - 1),
-      })),
+      interventions: (stepScript.interventions?.flat() ?? firstInterventions).map(
+        ({ at, ...act }) => ({
+          ...act,
+          after: Math.max(0, at - from - 1),
+        }),
+      ),
       ...pacedOver(micros(until) - from),
       assertions,
       mechanism: mechanism ?? null,

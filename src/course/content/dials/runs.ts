@@ -89,7 +89,9 @@ function justAheadOfTheWrite({ replicas, diagram }: DialResult): number {
 }
 
 const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
-  'one-copy': ({ readAt }) => [runBuilder(ONE_COPY, 'cp')(240, at(62, RAVI_PAYS), at(readAt, ASHA_READS))],
+  'one-copy': ({ readAt }) => [
+    runBuilder(ONE_COPY, 'cp')(240, at(62, RAVI_PAYS), at(readAt, ASHA_READS)),
+  ],
 
   'stale-read': ({ mode, readAt }) => [
     runBuilder(MANY_COPIES, mode)(240, at(36, RAVI_PAYS), at(readAt, ASHA_READS)),
@@ -140,7 +142,10 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
   ],
 
   overlap: ({ write, read }) => [
-    readAfterPayment(runBuilder(SLOW_SOUTHWARDS, 'tunable', { write, read, readRepair: 'off' }), 700),
+    readAfterPayment(
+      runBuilder(SLOW_SOUTHWARDS, 'tunable', { write, read, readRepair: 'off' }),
+      700,
+    ),
   ],
 
   'second-read': ({ readRepair, readAt }) => [

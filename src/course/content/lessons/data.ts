@@ -125,7 +125,10 @@ export const likes: Lesson = {
     {
       caption: 'allSold',
       startsAt: ms(17_000),
-      run: { settings: SHARES, interventions: [{ kind: 'heal', at: ms(14_000), fibres: INTERCITY_CABLES }] },
+      run: {
+        settings: SHARES,
+        interventions: [{ kind: 'heal', at: ms(14_000), fibres: INTERCITY_CABLES }],
+      },
       assertions: ALL_SELL_SAFELY,
     },
     {

@@ -242,8 +242,16 @@ export const beat: Lesson = {
       bet: {
         question: 'canYou',
         options: [
-          { label: 'ifItWaits', if: [HAS_CORRECT_PAIR, ['largestSide', '>=', 2]], feedback: 'asLongAs' },
-          { label: 'ifIGuess', if: [HAS_CORRECT_PAIR, ['largestSide', '<=', 1]], feedback: 'bothWorlds' },
+          {
+            label: 'ifItWaits',
+            if: [HAS_CORRECT_PAIR, ['largestSide', '>=', 2]],
+            feedback: 'asLongAs',
+          },
+          {
+            label: 'ifIGuess',
+            if: [HAS_CORRECT_PAIR, ['largestSide', '<=', 1]],
+            feedback: 'bothWorlds',
+          },
           { label: 'no', if: [['correctPairs', 'is', 0]], explanation: 'bothWorlds' },
         ],
       },

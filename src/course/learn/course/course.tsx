@@ -1,4 +1,8 @@
-/** The course: the way on, and every chapter with what is done of it. For an interview in a week, a chapter is a day. */
+/**
+ * The course overview. It shows a button that opens the next item, and every chapter with the
+ * learner's progress. The learner can switch to a one-week plan for interview preparation, which
+ * shows one chapter per day.
+ */
 import { useState } from 'react';
 import {
   CHAPTERS,
@@ -36,6 +40,7 @@ import type { Part } from './plan.ts';
 import '../../../ui/share/share.css';
 import './course.css';
 
+/** The storage key that records whether the learner has chosen the one-week plan. */
 const WEEK_MARK = 'week';
 
 interface CourseProps extends LessonTextProps {
@@ -136,8 +141,11 @@ function Chapter(
   const isDone = (item: ChapterItem) => isFinished(app.storage, item);
   const done = part.items.filter(isDone).length;
   const total = part.items.length;
-  /** Says what an item that has ended still asks of the learner. */
-  const leftIn = (item: ChapterItem): string | null => {
+  /**
+   * Returns a note on what the learner has left undone in an item that they reached the end of, or
+   * null if there is nothing to note.
+   */
+  const unfinishedNote = (item: ChapterItem): string | null => {
     const { kind, id } = item;
     if (kind === 'puzzle' || !hasEnded(app.storage, item)) return null;
     if (kind === 'lesson') return finished.isSolved(builtInLesson(id)!) ? null : text.unsolved;
@@ -176,7 +184,7 @@ function Chapter(
               <small>
                 {text.kinds[item.kind]}
                 {item.kind === 'scene' && indexOnPath(item) < 0 && ` · ${text.optional}`}
-                {leftIn(item) && ` · ${leftIn(item)}`}
+                {unfinishedNote(item) && ` · ${unfinishedNote(item)}`}
               </small>{' '}
               {props.titleOfItem(item)}
             </span>

@@ -4,14 +4,18 @@ import { openItem } from '../../path/navigation.ts';
 import { loadCourseText } from '../../path/text/load.ts';
 import { loadTitle } from './titles.ts';
 
-/** Names the course's next step in a toast over the playground. The toast goes when the user does something else. */
+/**
+ * Shows a toast over the playground that offers the next item of the course. The toast disappears
+ * when the user does something else.
+ */
 export async function offerNextStep(app: App): Promise<void> {
   const { store, storage } = app;
   const next = nextItem(storage);
   if (!next) return;
   const { language, ownRunId } = store.getState();
   const [text, title] = await Promise.all([loadCourseText(language), loadTitle(next, language)]);
-  // The user may have gone elsewhere while the texts were downloaded.
+  // Check the state again, because the user may have navigated elsewhere while the texts were
+  // loading.
   const now = store.getState();
   if (now.panel !== null || now.guided || now.ownRunId !== ownRunId) return;
   if (now.notice && now.notice.key !== 'unfinished') return;

@@ -1,9 +1,12 @@
-/** How long the course takes, and how it fits into the week before an interview. */
+/**
+ * Estimates how long the course takes, and divides it into a one-week plan for interview
+ * preparation.
+ */
 import { CHAPTERS, INTERVIEW } from '../../content/chapters.ts';
 import type { ChapterItem, CourseChapter, CourseItem } from '../../content/chapters.ts';
 import type { QuestionId } from '../interview-page.tsx';
 
-/** A chapter, or a day. */
+/** A section of the course overview: a chapter, or one day of the one-week plan. */
 export interface Part {
   readonly id: CourseChapter['id'] | 'rehearsal';
   readonly items: readonly CourseItem[];
@@ -12,12 +15,15 @@ export interface Part {
   readonly aloud?: readonly QuestionId[];
 }
 
-/** Estimates, at half a minute for each screen. */
+/** The estimated minutes for each kind of course item, assuming half a minute per screen. */
 export const MINUTES = { lesson: 4, scene: 2, system: 4, databases: 3, practice: 3, interview: 12 };
 const ALOUD_MINUTES = 2;
 const SET_OF_TEN_MINUTES = 10;
 
-/** Each chapter ends on one question of its own. These are the others that it prepares for. */
+/**
+ * A second interview question for each chapter. The one-week plan asks it in addition to the
+ * question with which the chapter ends.
+ */
 const ALSO_ALOUD: Readonly<Record<CourseChapter['id'], QuestionId>> = {
   modes: 'both',
   crdts: 'example',
@@ -27,6 +33,10 @@ const ALSO_ALOUD: Readonly<Record<CourseChapter['id'], QuestionId>> = {
   theorem: 'acid',
 };
 
+/**
+ * The seven days of the one-week plan: one day per chapter, and a final day to rehearse the
+ * interview.
+ */
 export const WEEK: readonly Part[] = [
   ...CHAPTERS.map(({ id, items, interview }) => ({
     id,

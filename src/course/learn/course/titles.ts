@@ -6,7 +6,10 @@ import { loadCourseText } from '../../path/text/load.ts';
 import { panelTitle } from '../../../ui/kit/registry.ts';
 import type { Language } from '../../../ui/text/load.ts';
 
-/** Downloads only the catalogue that holds this item's title. */
+/**
+ * Returns the title of a course item. It downloads only the translation file that contains this
+ * title.
+ */
 export async function loadTitle({ kind, id }: CourseItem, language: Language): Promise<string> {
   if (kind === 'system') return (await loadText(id, language))['name']!;
   if (kind === 'databases') return panelTitle('databases', language);

@@ -8,7 +8,10 @@ import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { openAnswer } from '../../questions/open.ts';
 import { rowsOf } from './rows.ts';
 
-/** A description list for each row, not a table: on a phone every row carries its own labels. */
+/**
+ * Lists a database's consistency settings, with the behaviour of each during a partition. Each row
+ * is a description list instead of a table row, so that it keeps its own labels on a narrow screen.
+ */
 export function DatabaseSettings(props: {
   readonly text: DatabaseMessages;
   readonly database: DatabaseId;

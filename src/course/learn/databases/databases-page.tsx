@@ -1,6 +1,10 @@
 /**
- * Real databases under one partition. `?databases=majority` puts the leader there, `?databases=mongodb-one-minority`
- * opens a recording, `?databases=kafka` a database that has none, and `?databases=wallet` the settings that stayed right.
+ * The page that compares recorded histories of real databases under the same partition. The address
+ * selects the view:
+ * - `?databases=majority` shows the overview with the leader on the majority side.
+ * - `?databases=mongodb-one-minority` opens one recording.
+ * - `?databases=kafka` expands a database that has no recording.
+ * - `?databases=wallet` lists the settings that were linearizable in every recording.
  */
 import { useEffect, useRef } from 'react';
 import { REAL_DATABASES } from '../../content/chapters.ts';
@@ -59,30 +63,34 @@ function Databases({ words }: { readonly words: RecordingWords }) {
       ) : (
         <Overview words={words} place={place} />
       )}
-      {isLatest(app.storage, REAL_DATABASES) && <Onward />}
+      {isLatest(app.storage, REAL_DATABASES) && <ContinueCourseButton />}
     </LearnPage>
   );
 }
 
 function Overview({ words, place }: { readonly words: RecordingWords; readonly place: Place }) {
   const { text } = words;
-  // A database without a recording shows all its settings at once.
+  // Ignore a setting in the address, because a database without a recording shows all its settings
+  // together.
   const opened = place.name.toLowerCase().split('-')[0]!;
   const leader: Side = opened === 'majority' ? opened : 'minority';
   const shown = RECORDED_SETTINGS.flatMap((setting) => recordingOf(setting, leader) ?? []);
-  const losers = shown.filter((one) => findingOf(one) === 'lost').map((one) => nameOf(text, one));
+  const losers = shown
+    .filter((recording) => findingOf(recording) === 'lost')
+    .map((loser) => nameOf(text, loser));
   const lost = losers.length;
-  const clean = shown.filter((one) => findingOf(one) === 'none').length;
+  const clean = shown.filter((recording) => findingOf(recording) === 'none').length;
   const names = list(
     UNRECORDED.map((id) => DATABASES[id].name),
     text.and,
   );
   const picture = useRef<HTMLDivElement>(null);
-  // Whoever comes back from a recording finds its row again.
-  const left = recordingAt(place.before)?.id;
+  // When the user returns from a recording, move the focus to that recording's row.
+  const previousId = recordingAt(place.before)?.id;
   useEffect(() => {
-    if (left) picture.current?.querySelector<HTMLElement>(`a[href$="=${left}"]`)?.focus();
-  }, [left]);
+    if (previousId)
+      picture.current?.querySelector<HTMLElement>(`a[href$="=${previousId}"]`)?.focus();
+  }, [previousId]);
   return (
     <>
       <div className="databases-lead">
@@ -124,8 +132,11 @@ function Overview({ words, place }: { readonly words: RecordingWords; readonly p
   );
 }
 
-/** For a learner whom the course has led here. */
-function Onward() {
+/**
+ * The button that continues the course. It is shown only if the learner came to this page as part
+ * of the course.
+ */
+function ContinueCourseButton() {
   const { app } = useShell();
   const onwardLabel = useOnwardLabel();
   return (

@@ -1,4 +1,7 @@
-/** The databases that were not recorded, one open at a time. */
+/**
+ * Lists the databases that were not recorded, and describes them from their documentation. Only one
+ * database is expanded at a time.
+ */
 import { useEffect, useRef } from 'react';
 import { DATABASES } from '../../content/answers/databases.ts';
 import type { DatabaseId } from '../../content/answers/databases.ts';
@@ -16,7 +19,8 @@ export function Documented(props: {
   const { words, opened, onToggle } = props;
   const { text, databases } = words;
   const summary = useRef<HTMLElement>(null);
-  // Closing the database above may have moved this one out of view.
+  // Scroll the expanded database into view, because collapsing a database above it may have moved
+  // it off screen.
   useEffect(() => {
     if (!opened) return;
     summary.current?.focus({ preventScroll: true });
@@ -52,6 +56,7 @@ export function Documented(props: {
   );
 }
 
+/** Links to the documentation pages on which a database's description is based. */
 export function Sources(props: { readonly text: DatabaseMessages; readonly database: DatabaseId }) {
   return (
     <p className="database-note database-sources">

@@ -1,4 +1,8 @@
-/** The recordings side by side: a row for each setting, with the minority's lanes beside the majority's. */
+/**
+ * A chart that compares the recorded histories of real databases. Each database setting has a row,
+ * which shows the timelines (lanes) of requests on the minority and the majority side of the
+ * partition.
+ */
 import { Fragment } from 'react';
 import type { CSSProperties } from 'react';
 import { DATABASES } from '../../content/answers/databases.ts';
@@ -18,7 +22,10 @@ interface PictureProps {
   readonly words: RecordingWords;
   readonly settings: readonly RecordedSetting[];
   readonly leader: Side;
-  /** Makes a row's name the link to its own page. */
+  /**
+   * If given, each row's name is a link to that recording's page, and this is called when the link
+   * is followed.
+   */
   readonly onOpen?: (place: string) => void;
 }
 
@@ -109,15 +116,18 @@ function Row(
             pair={sideOf(recording, side)}
             faults={recording.lanes.faults}
           />
-          <Shares words={words} side={side} pair={sideOf(recording, side)} />
+          <AnsweredPercentages words={words} side={side} pair={sideOf(recording, side)} />
         </Fragment>
       ))}
     </li>
   );
 }
 
-/** How much a side answered during the cut. A screen reader has that from the lanes. */
-function Shares(props: {
+/**
+ * Shows the percentage of reads and of writes that one side answered during the partition. It is
+ * hidden from screen readers, which get the same numbers from the timelines.
+ */
+function AnsweredPercentages(props: {
   readonly words: RecordingWords;
   readonly side: Side;
   readonly pair: LanePair;

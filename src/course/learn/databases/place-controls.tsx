@@ -1,4 +1,8 @@
-/** What the page shows: the picture with the leader on one side, a recording, or an open database below the picture. */
+/**
+ * Navigation within the Real databases page. A place is one view of that page, named in the
+ * address: the overview with the leader on a given side, a single recording, or the overview with
+ * one database expanded.
+ */
 import { useEffect, useReducer, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { REAL_DATABASES } from '../../content/chapters.ts';
@@ -13,11 +17,16 @@ import type { Side } from './recordings.ts';
 import type { RecordingMessages } from './text/en.ts';
 
 export interface Place {
+  /** The name of the current view, which is the value of `?databases=` in the address. */
   readonly name: string;
-  /** Where the user was before. */
+  /** The name of the view that was shown before the current one. */
   readonly before: string;
+  /** Shows another view without adding an entry to the browser's history. */
   readonly replace: (name: string) => void;
-  /** Adds an entry to the browser's history, so that Back returns here. */
+  /**
+   * Shows another view and adds an entry to the browser's history, so that Back returns to the
+   * current view.
+   */
   readonly visit: (name: string) => void;
 }
 
@@ -37,19 +46,23 @@ export function usePlace(): Place {
   }, []);
   const replace = (next: string): void => {
     setPlaceOn('databases', next);
-    // Opening anything counts as having read the page.
+    // Opening any view marks this page as finished in the course.
     markFinished(app.storage, REAL_DATABASES);
     show(next);
   };
   const visit = (next: string): void => {
-    // An embed's Back belongs to the page around it.
+    // Do not add a history entry when the app is embedded, because the Back button belongs to the
+    // host page.
     if (!isEmbedded) visitPage(location.href);
     replace(next);
   };
   return { name, before, replace, visit };
 }
 
-/** For the heading of a place that replaces the whole page. */
+/**
+ * Returns a ref for the heading of a view that replaces the whole page. On mount, it scrolls to the
+ * top and focuses the heading.
+ */
 export function useHeadingInView() {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {

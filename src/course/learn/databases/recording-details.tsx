@@ -1,4 +1,7 @@
-/** What it takes to doubt a recording: its history, its repetitions, its settings and the product's own words. */
+/**
+ * The details with which a sceptical reader can verify a recording of a real database: its history
+ * file, the results of repeated runs, its settings, and what the product's documentation promises.
+ */
 import { useState } from 'react';
 import { provided } from '../../../ui/kit/registry.ts';
 import { HAS_RECORDING_FILES, fetchRecording } from '../../../app/jobs/recording-file.ts';

@@ -1,4 +1,7 @@
-/** One recording: its lanes, what they show, and the way to the model that explains it. */
+/**
+ * The page of one recording of a real database. It shows the timelines of the requests, explains
+ * the result, and links to the closest simulated model.
+ */
 import { DATABASES } from '../../content/answers/databases.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 import { Button, QuietButton } from '../../../ui/kit/buttons.tsx';
@@ -106,7 +109,10 @@ function PresentButton({ label }: { readonly label: string }) {
   );
 }
 
-/** The recording's own requests, which the model's scene need not resemble. */
+/**
+ * Lists the recorded requests that demonstrate the anomaly. The simulated model may show the
+ * anomaly with quite different requests.
+ */
 function OffenceSteps({ words: { text }, recording: { offence } }: RecordingProps) {
   if (!offence) return null;
   return (
@@ -124,7 +130,10 @@ function OffenceSteps({ words: { text }, recording: { offence } }: RecordingProp
   );
 }
 
-/** The finding that each kind of model shows on the map. */
+/**
+ * Maps the anomalies of a simulated model to the matching result of a recording, as `findingOf`
+ * returns it.
+ */
 const MODEL_FINDINGS = {
   none: 'none',
   staleReads: 'stale',

@@ -1,4 +1,7 @@
-/** The recordings of real databases in `public/recordings/`, as the build measured them. */
+/**
+ * The recorded histories of real databases under a partition. The files are in
+ * `public/recordings/`, and the build computes the measurements that this module exports.
+ */
 import measured from 'virtual:recordings';
 import { DATABASE_MODELS } from '../../content/answers/database-models.ts';
 import { DATABASES, DATABASE_IDS } from '../../content/answers/databases.ts';
@@ -6,15 +9,20 @@ import type { DatabaseModelId } from '../../content/answers/database-models.ts';
 import type { DatabaseId } from '../../content/answers/databases.ts';
 import type { Verdict, LanePair, Lanes, Mark } from '../../../engine/internal.ts';
 
+/** The two sides of the partition. */
 export const SIDES = ['minority', 'majority'] as const;
 export type Side = (typeof SIDES)[number];
 
+/** The measurements of one recorded run: its count of each kind of anomaly, and its outage. */
 export interface RecordedRun extends Readonly<Record<Mark, number>> {
-  /** The majority's. Null if it never wrote again. */
+  /**
+   * How long the majority side could not write after the partition began, or null if it never wrote
+   * again.
+   */
   readonly outageMs: number | null;
 }
 
-/** The requests that show what went wrong, as `tools/histories/formats/offence.ts` finds them. */
+/** The requests that demonstrate an anomaly, as found by `tools/histories/formats/offence.ts`. */
 interface Offence {
   readonly value: number;
   readonly steps: readonly {
@@ -25,23 +33,27 @@ interface Offence {
 }
 
 export interface Recording extends RecordedRun {
-  /** The name of its files, and its address. */
+  /** The recording's id, which is used in its file names and in the page's address. */
   readonly id: string;
   readonly database: DatabaseId;
   readonly setting: string;
+  /** The side of the partition that the leader was on, or 'none' for a leaderless database. */
   readonly leader: Side | 'none';
   readonly recordedOn: string;
   readonly server: string;
   readonly driver: string;
   readonly serverSettings: Readonly<Record<string, string>>;
   readonly driverSettings: Readonly<Record<string, string>>;
-  /** Every run that was recorded. Only the history of the one at `shipped` is kept. */
+  /**
+   * The measurements of every repetition of the experiment. The full history is kept only for the
+   * run at index `shipped`.
+   */
   readonly runs: readonly (RecordedRun & { readonly isLinearizable: boolean })[];
   readonly shipped: number;
   readonly verdict: Verdict;
   readonly lanes: Lanes;
   readonly offence: Offence | null;
-  /** Before the cut. */
+  /** The median latencies before the partition began. */
   readonly medianMs: Readonly<Record<'reads' | 'writes', number>>;
 }
 
@@ -57,12 +69,12 @@ const recordingsOf = ({ database, setting }: RecordedSetting): Recording[] =>
     (recording) => recording.database === database && recording.setting === setting,
   );
 
-/** In the order of `DATABASES`. */
+/** All database settings that have a recording, in the order of `DATABASES`. */
 export const RECORDED_SETTINGS: readonly RecordedSetting[] = DATABASE_IDS.flatMap((database) =>
   Object.keys(DATABASES[database].settings).map((setting) => ({ database, setting })),
-).filter((one) => recordingsOf(one).length > 0);
+).filter((setting) => recordingsOf(setting).length > 0);
 
-/** Linearizable in every recording, with the leader on either side. */
+/** The settings that were linearizable in every recorded run, whichever side the leader was on. */
 export const ALWAYS_RIGHT = RECORDED_SETTINGS.filter((setting) =>
   recordingsOf(setting).every(({ runs }) => runs.every((run) => run.isLinearizable)),
 );
@@ -71,11 +83,19 @@ export const UNRECORDED: readonly DatabaseId[] = DATABASE_IDS.filter((id) =>
   RECORDED_SETTINGS.every(({ database }) => database !== id),
 );
 
-/** A database without a leader has the same recording under either placement. */
+/**
+ * Returns the setting's recording with the leader on the given side. A leaderless database has one
+ * recording, which is returned for both sides.
+ */
 export const recordingOf = (setting: RecordedSetting, leader: Side): Recording | undefined =>
-  recordingsOf(setting).find((one) => one.leader === leader || one.leader === 'none');
+  recordingsOf(setting).find(
+    (recording) => recording.leader === leader || recording.leader === 'none',
+  );
 
-/** An address may leave out the leader's side, or the setting too. It then means the first. */
+/**
+ * Returns the recording that a name from the page's address refers to. The name may omit the
+ * leader's side, or both the side and the setting. The first matching recording is then returned.
+ */
 export function recordingAt(place: string): Recording | undefined {
   const all = SIDES.flatMap((side) =>
     RECORDED_SETTINGS.flatMap((setting) => recordingOf(setting, side) ?? []),
@@ -86,7 +106,10 @@ export function recordingAt(place: string): Recording | undefined {
 export const sideOf = ({ lanes }: Recording, side: Side): LanePair =>
   lanes.pairs.find(({ name }) => name === side)!;
 
-/** The worst of what went wrong. A read can be both stale and dirty, so the counts are never added up. */
+/**
+ * Returns the most serious kind of anomaly in the run, if there is any. Only one kind is reported,
+ * because a read can be both stale and dirty, so the counts cannot be added up.
+ */
 export const worstMark = (run: RecordedRun): Mark | undefined =>
   (['lost', 'dirty', 'stale'] as const).find((mark) => run[mark] > 0);
 
@@ -96,6 +119,9 @@ export function modelOf({ database, setting }: RecordedSetting) {
   return id ? DATABASE_MODELS[id] : null;
 }
 
-/** A setting's model is free of anomalies exactly if the documentation promises that. */
+/**
+ * Returns true if the database's documentation promises linearizability for this setting. That is
+ * the case exactly when the setting's simulated model has no anomalies.
+ */
 export const isPromisedLinearizable = (setting: RecordedSetting): boolean =>
   modelOf(setting)?.anomalies === 'none';

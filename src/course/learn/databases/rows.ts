@@ -10,7 +10,10 @@ export interface SettingRow {
   readonly model: DatabaseModelId | null;
 }
 
-/** The database's settings with their words, the default first. */
+/**
+ * Returns the database's settings with their names and descriptions. The default setting comes
+ * first.
+ */
 export function rowsOf(text: DatabaseMessages, database: DatabaseId): SettingRow[] {
   const words: Record<string, Pick<SettingRow, 'name' | 'effect'>> = text.databases[database]
     .settings;

@@ -1,4 +1,7 @@
-/** Words a recording. Each sentence is chosen by its figures, so a new recording needs no new words. */
+/**
+ * Builds the sentences that describe a recording of a real database. Each sentence is chosen from
+ * the recording's measurements, so adding a recording needs no new text.
+ */
 import { DATABASES } from '../../content/answers/databases.ts';
 import { MARKS } from '../../../engine/internal.ts';
 import type { Lane } from '../../../engine/internal.ts';
@@ -14,10 +17,17 @@ export const labelOf = (text: RecordingMessages, { database, setting }: Recorded
 export const nameOf = (text: RecordingMessages, setting: RecordedSetting): string =>
   `${DATABASES[setting.database].name} (${labelOf(text, setting)})`;
 
+/**
+ * Returns the recording's main result: its worst kind of anomaly, 'other' for any other violation
+ * of linearizability, or 'none'.
+ */
 export const findingOf = (recording: Recording) =>
   worstMark(recording) ?? (recording.verdict === 'ok' ? 'none' : 'other');
 
-/** Chooses the colour. A clean recording is green only where the product promises it. */
+/**
+ * Returns the value that selects the colour of a recording's result. A recording without anomalies
+ * is green only if the product also promises linearizability.
+ */
 export const toneOf = (recording: Recording) =>
   findingOf(recording) === 'none' && !isPromisedLinearizable(recording)
     ? 'unpromised'
@@ -36,7 +46,10 @@ export function headlineOf({ text }: RecordingWords, recording: Recording): stri
   return text.headlines[finding](recording[finding]);
 }
 
-/** What went wrong with the leader on the other side, if nothing did here. */
+/**
+ * If this recording has no anomaly but the recording with the leader on the opposite side has one,
+ * returns that side and its result. Otherwise returns null.
+ */
 function otherPlacementOf(words: RecordingWords, recording: Recording) {
   const side = recording.leader === 'minority' ? 'majority' : 'minority';
   const other = recordingOf(recording, side);
@@ -44,7 +57,7 @@ function otherPlacementOf(words: RecordingWords, recording: Recording) {
   return { side, finding: shortFinding(words, other) };
 }
 
-/** The few words under a row's finding. */
+/** Returns the short note that is shown under the result in a recording's row. */
 export function glossOf(words: RecordingWords, recording: Recording): string {
   const { text } = words;
   const other = otherPlacementOf(words, recording);
@@ -53,7 +66,10 @@ export function glossOf(words: RecordingWords, recording: Recording): string {
   return caveats[`${recording.database}-${recording.setting}`] ?? text.glosses[toneOf(recording)];
 }
 
-/** The percentage answered during the cut. Only none is 0, and only all is 100. */
+/**
+ * Returns the percentage of requests that were answered during the partition. Rounding never
+ * produces 0 or 100, which mean exactly none and exactly all.
+ */
 export function shareOf({ askedInFault: asked, answeredInFault: answered }: Lane): number {
   if (answered === asked) return 100;
   return answered === 0 ? 0 : Math.min(99, Math.max(1, Math.round((100 * answered) / asked)));
@@ -72,14 +88,17 @@ function causeOf(text: RecordingMessages, recording: Recording): string {
   return text.causes[finding](text.onSide[where]);
 }
 
-/** Words the least and the most of some figures, as in “36–38 lost writes”. */
+/** Formats the range from the smallest to the largest number, as in “36–38 lost writes”. */
 function rangeOf(figures: readonly number[], word: (figure: number) => string): string {
   const least = word(Math.min(...figures));
   const most = word(Math.max(...figures));
   return least === most ? most : `${least.split(/\s/)[0]}–${most}`;
 }
 
-/** How far the repetitions differ, since one recording may have been lucky. */
+/**
+ * Describes the range of results over all repetitions of the experiment, since a single run may
+ * have been lucky.
+ */
 export function spreadOf({ text, lanes }: RecordingWords, { runs }: Recording): string {
   const parts = MARKS.filter((mark) => runs.some((run) => run[mark] > 0)).map((mark) =>
     rangeOf(
@@ -94,7 +113,7 @@ export function spreadOf({ text, lanes }: RecordingWords, { runs }: Recording): 
         : text.notLinearizable(runs.filter((run) => !run.isLinearizable).length),
     );
   const outages = runs.flatMap(({ outageMs }) => outageMs ?? []);
-  // In tenths of a second, so that both ends have one unit.
+  // Format short outages in seconds too, so that both ends of the range have the same unit.
   const seconds = (ms: number) =>
     ms < 1000 ? `${Math.round(ms / 100) / 10}\u00a0s` : roughTime(ms);
   if (outages.some((ms) => ms > 0)) parts.push(text.outageRange(rangeOf(outages, seconds)));
@@ -102,7 +121,10 @@ export function spreadOf({ text, lanes }: RecordingWords, { runs }: Recording): 
   return text.range({ runs: runs.length, figures: parts.join(', ') });
 }
 
-/** Why it went wrong, or why a clean recording proves little. */
+/**
+ * Explains the cause of the recording's anomaly or, if it has none, how much a clean recording
+ * proves.
+ */
 export function explanationOf(words: RecordingWords, recording: Recording): string {
   const other = otherPlacementOf(words, recording);
   const cause = causeOf(words.text, recording);
@@ -117,7 +139,7 @@ export function latencyOf(text: RecordingMessages, { medianMs }: Recording): str
   return text.readsAndWrites({ reads: rounded(medianMs.reads), writes: rounded(medianMs.writes) });
 }
 
-/** What each side answered. */
+/** Describes how many reads and writes each side of the partition answered. */
 export function answersOf(text: RecordingMessages, recording: Recording): string {
   const answers = SIDES.map((side) => {
     const { reads, writes } = sideOf(recording, side);

@@ -3,11 +3,14 @@ import { RecordingsPicture } from './picture.tsx';
 import { RECORDED_SETTINGS, recordingOf } from './recordings.ts';
 import { loadRecordingWords } from './text/load.ts';
 
-/** The rows of each step. A projector has room for about five. */
+/**
+ * The database settings that each step of the lecture shows: first one setting per database, and
+ * then all of MongoDB's. A projector has room for about five rows.
+ */
 export const TALK_ROWS = [
   RECORDED_SETTINGS.filter(
-    (setting, at) =>
-      RECORDED_SETTINGS[at - 1]?.database !== setting.database &&
+    (setting, index) =>
+      RECORDED_SETTINGS[index - 1]?.database !== setting.database &&
       recordingOf(setting, 'minority')?.leader === 'minority',
   ),
   RECORDED_SETTINGS.filter(({ database }) => database === 'mongodb'),

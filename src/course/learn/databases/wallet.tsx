@@ -1,4 +1,8 @@
-/** The advice for a wallet: the usual answer, which was not recorded, and then the settings that were right in every recording. */
+/**
+ * Advises which database setting suits a wallet. It first gives the usual answer, a relational
+ * database with transactions, which was not recorded. It then lists the settings that were
+ * linearizable in every recording.
+ */
 import { DATABASES } from '../../content/answers/databases.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -22,7 +26,7 @@ export function Wallet(props: WalletProps) {
   const shell = useShell();
   const { text } = props.words;
   const { wallet } = text;
-  const unpromised = ALWAYS_RIGHT.filter((one) => !isPromisedLinearizable(one));
+  const unpromised = ALWAYS_RIGHT.filter((setting) => !isPromisedLinearizable(setting));
   return (
     <section className="recording wallet">
       <PlaceLink to="" onNavigate={props.place.visit}>

@@ -9,7 +9,10 @@ export type GlossaryExample =
   | { readonly system: string; readonly demoId: string }
   | SmallRun;
 
-/** Opens a glossary term's example: a lesson step, a demo or a small run. `watch` captions the small run. */
+/**
+ * Opens a glossary term's example, which is a lesson step, a system's demo or a short scripted run.
+ * `watch` is the caption to show with a scripted run.
+ */
 export function openExample(shell: ShellContext, example: GlossaryExample, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {

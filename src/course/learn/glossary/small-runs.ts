@@ -9,7 +9,7 @@ import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-
 
 export interface SmallRun {
   readonly run: Run;
-  /** Start time. Defaults to just after the first election. */
+  /** The simulated time at which playback starts. The default is just after the first election. */
   readonly from?: Micros;
   readonly panel?: PanelId;
   readonly branches?: readonly LinkBranch[];
@@ -18,8 +18,8 @@ export interface SmallRun {
 export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
 
 /**
- * Builds a run of the opening's scenario: five replicas of a ₹600 wallet, with the leader at site BKC. `settings` are
- * keyed by path.
+ * Builds a run of the scenario that the app's opening demo uses: five replicas of a ₹600 wallet,
+ * with the leader at the site BKC. `settings` are keyed by path.
  */
 export const mumbaiRun = (
   mode: Mode,

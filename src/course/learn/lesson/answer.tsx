@@ -1,4 +1,7 @@
-/** What an answer's scene has beyond a lesson: the answer under its title, and a way on. */
+/**
+ * The extra elements of a lesson that answers a common question: the short answer under the title,
+ * and a link to a full lesson on the topic.
+ */
 import { answerIn, builtInLesson } from '../../lesson/talks.ts';
 import { sceneNamed } from '../../content/answers/list.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
@@ -10,7 +13,8 @@ import { lessonTextOf, titleOf } from '../../lesson/views/lesson-text.ts';
 import type { StepProps } from './step.ts';
 
 export function AnswerText({ textContext, progress, lesson }: StepProps) {
-  // Once it has been read, a phone needs its room for the picture.
+  // After the first step, hide the answer on narrow screens. It has been read by then, and the
+  // diagram needs the space.
   return (
     <p className={`lesson-answer ${progress.stepIndex > 0 ? 'only-wide' : ''}`} {...ANNOUNCED}>
       {linkTerms(lessonTextOf(textContext, lesson, 'answer'))}

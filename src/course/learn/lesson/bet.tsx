@@ -1,3 +1,5 @@
+/** Shows a lesson's prediction question (called a bet in the code), and afterwards its result. */
+
 import { readingsIn } from '../../../engine/internal.ts';
 import { builtInLesson } from '../../lesson/talks.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
@@ -13,7 +15,10 @@ import {
 import type { StepProps } from './step.ts';
 import { SILENT } from '../../../ui/kit/announced.ts';
 
-/** Agreement among fewer runs says little. */
+/**
+ * How many runs with other seeds must have finished before their results are shown. Agreement among
+ * fewer runs means little.
+ */
 const MIN_RUNS_SHOWN = 5;
 
 export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
@@ -75,7 +80,10 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
               {textContext.words.verdict.seeWhy}
             </button>
           </p>
-          {/* The results with other seeds, which arrive one by one. */}
+          {/*
+           * Report how the step turns out with other seeds. The results arrive one by one, so
+           * screen readers do not announce them.
+           */}
           <p className="lesson-seeds" {...SILENT}>
             {otherSeedResults &&
               otherSeedResults.runs >= MIN_RUNS_SHOWN &&

@@ -1,4 +1,7 @@
-/** A whiteboard's run up to the playhead, drawn as the whiteboard draws it, so that "Try it yourself" keeps the picture. */
+/**
+ * Draws a whiteboard run up to the playhead. It uses the whiteboard's own diagram, so that the
+ * picture stays the same when the learner presses "Try it yourself".
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { PLAIN_BOARD_KEYS, stepsUntil } from '../../../whiteboard/model.ts';
 import type { Diagram } from '../../../engine/internal.ts';
@@ -14,7 +17,7 @@ export function BoardFigure({ textContext, lesson }: StepProps) {
   const run = useApp((state) => state.run);
   const step = useApp((state) => stepsUntil(state.run, state.playhead));
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1, keepAlive: true }));
-  // The last one stays until the next is there.
+  // Keep showing the previous diagram until the worker has computed the next one.
   const [drawn, setDrawn] = useState<{ readonly step: number; readonly diagram: Diagram }>();
   useEffect(() => runner.stop, [runner]);
   useEffect(() => {

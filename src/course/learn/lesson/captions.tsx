@@ -16,7 +16,10 @@ import { BetResult } from './bet.tsx';
 import { contentOf, hasDial, placeOf } from './step.ts';
 import type { StepProps } from './step.ts';
 
-/** The steps that led to this one. Those of another run are left out, since the map no longer shows them. */
+/**
+ * Lists the captions of the steps before the current step. Steps that played a different run are
+ * left out, because the map no longer shows that run.
+ */
 export function EarlierLessonSteps({ textContext, progress, lesson }: StepProps) {
   const lessons = useLessons();
   const scenario = useApp((state) => state.scenario);
@@ -54,7 +57,7 @@ export function StepCaption(props: StepProps) {
   const note = noteOf(progress);
   const pause = useApp((state) => pauseAt(progress, state)?.caption);
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
-  const replacesTry =
+  const replacesLearnersRun =
     isBuiltIn && lesson.steps[stepIndex - 1]?.exercise && step.assertions && !hasDial(props);
   // A recorded demo opens with its title, which the heading already shows.
   const isTitle = step.caption === 'title' && lesson.id === 'demo';
@@ -77,11 +80,14 @@ export function StepCaption(props: StepProps) {
         index={content === 'conclusion' ? null : placeOf(lesson, progress).index}
         data-large={step.large}
       >
-        {/* The caption tells of actions that the map does not show yet. */}
+        {/*
+         * Label the caption as upcoming, because it describes actions that the map does not show
+         * yet.
+         */}
         {progress.phase === 'waiting' && step.interventions && (
           <p className="lesson-up-next">{text.upNext} </p>
         )}
-        {replacesTry && (
+        {replacesLearnersRun && (
           <p className="lesson-up-next" data-slide="omit">
             {text.ourRun}{' '}
           </p>

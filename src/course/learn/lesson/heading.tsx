@@ -27,19 +27,22 @@ export function LessonHeading(props: StepProps) {
   const { technicalName, plainName } = words.rules[mode];
   const { write } = focusOf(scenario).settings;
   const { writes, reads } = levelsInForce(scenario, mode);
-  // The captions' notation also fits a phone's heading, but cannot express a quorum per region.
+  // Prefer the short W and R notation of the captions, which also fits a phone's heading. It cannot
+  // express a quorum per region, so such levels are written out.
   const quorums = [writes, reads].every(({ where }) => where === 'anywhere')
     ? `W = ${writes.need}, R = ${reads.need}`
     : words.mode.levels({ writes, reads });
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const serial = isBuiltIn ? 'conditional write' : write;
   const levels = String(write).endsWith('SERIAL') ? serial : quorums;
-  // CP and AP name the choice in a partition, so a lesson on latency calls its runs as its chart does.
+  // If the lesson's chart has a name for this run, as in the lesson on latency, show that name. CP
+  // and AP would mislead there, because they describe behaviour during a partition.
   const runName =
     lesson.steps.some(({ figure }) => isBuiltIn && figure?.runs?.includes(mode)) &&
     lessonTextOf(textContext, lesson, mode);
-  // A system has strategies instead of modes, and a dial has runs of its own. In the proof, the learner answers.
-  // An answer's runs are named in its picture.
+  // Show the consistency mode only where it applies. A system (a model of a real service) has
+  // strategies instead of modes, and an interactive figure has its own runs. In the proof exercise,
+  // the learner chooses the replies. An answer to a common question names its runs in its diagram.
   const hasMode =
     !system &&
     !answerIn(lesson) &&

@@ -1,4 +1,7 @@
-/** A lesson's page, but for the map and the bar: the view under the map, and the column. */
+/**
+ * The parts of a lesson's page other than the map and the bottom bar: the view under the map, and
+ * the side column with the captions and exercises.
+ */
 import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { stepOf } from '../../lesson/progress.ts';
@@ -41,6 +44,10 @@ export { LessonBar as Bar } from './lesson-bar.tsx';
 
 const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
 
+/**
+ * During a lecture's exercise, shows a QR code in the map's corner, so that the audience can do the
+ * exercise on their phones.
+ */
 export function Corner() {
   const context = useLessonTextContext();
   const progress = useProgress();
@@ -54,6 +61,7 @@ export function Corner() {
   return isForPairs && context && code && createElement(code, { textContext: context });
 }
 
+/** Renders the lesson's side column and the view under the map. */
 export function Column() {
   const textContext = useLessonTextContext();
   const progress = useProgress();
@@ -79,7 +87,7 @@ export function Column() {
         data-phase={progress.phase}
         data-content={props && contentOf(props)}
         main={main}
-        foot={props && <Figures {...props} />}
+        foot={props && <LessonMeters {...props} />}
       >
         {refusalReason && <Refusal textContext={textContext} unplayable={refusalReason} />}
         {props && <Step {...props} />}
@@ -92,13 +100,14 @@ function Step(props: StepProps) {
   const { textContext, progress, step } = props;
   const content = contentOf(props);
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
-  // A scene names its source once the idea is known. A lecturer may stop at the decisive step, so there too.
+  // Cite a built-in lesson's source only at its last step, once the idea has been explained. In the
+  // presenter view, also cite it at the key step, because a lecturer may stop there.
   const isCited =
     builtInLesson(props.lesson.id) !== props.lesson ||
     progress.stepIndex === props.lesson.steps.length - 1 ||
     (isPresenterView && step.decisive);
   const credit = isCited && !step.bet && lessonTextOf(textContext, props.lesson, 'credit');
-  // A sequence diagram or a table of events shows every request and its answer already.
+  // Omit the clients' phones if a diagram already shows every request and its reply.
   const isDrawn =
     mechanismOf(props)?.view === 'sequence' ||
     hasDial(props) ||
@@ -126,8 +135,11 @@ function Step(props: StepProps) {
   );
 }
 
-/** The meters are about the run on the map, so they stay out where the step compares two runs. */
-function Figures(props: StepProps) {
+/**
+ * Shows the meters of the run on the map. They are hidden if the step compares two runs, because
+ * they would describe only one of them.
+ */
+function LessonMeters(props: StepProps) {
   const { step } = props;
   const hasRequests = useApp(
     ({ summary, showWholeRun }) => outcomesIn(metricsOf(summary), showWholeRun).requests > 0,
@@ -169,10 +181,14 @@ function Refusal({
   );
 }
 
+/**
+ * Sets which clients' phones are shown, and their payment amounts, from the requests that the
+ * lesson has made so far.
+ */
 function usePhones({ lesson, stepIndex }: LessonProgress): void {
   const { screen } = useShell();
   const clients = useApp(useShallow((state) => state.summary.phones.map(({ client }) => client)));
-  // The user's own run gets its phones back.
+  // When the lesson closes, restore the phone settings of the user's own run.
   useEffect(() => {
     const { amountByClient, shownClients } = screen.getState();
     return () => screen.setState({ amountByClient, shownClients });

@@ -7,7 +7,10 @@ import { loadDialTexts } from '../../figure/dial/host.ts';
 import { useLessons } from '../../lesson/views/kit.ts';
 import type { StepProps } from './step.ts';
 
-/** The step's dial, if it has one. That of the next step is measured meanwhile. */
+/**
+ * Renders the step's dial (an interactive figure), if it has one. It also starts simulating the
+ * next step's dial in the background.
+ */
 export function LessonDial({ lesson, progress: { stepIndex, stepGeneration } }: StepProps) {
   const { dialTables: tables } = useLessons();
   const id = dialAt(lesson, stepIndex);
@@ -15,7 +18,7 @@ export function LessonDial({ lesson, progress: { stepIndex, stepGeneration } }: 
   const texts = useLazy((id ?? next) ? loadDialTexts : null);
   const stop = useApp(({ guided }) => guided?.dialStop ?? 0);
   useEffect(() => {
-    for (const each of [id, next]) if (each) void tables(each);
+    for (const dialId of [id, next]) if (dialId) void tables(dialId);
   }, [tables, id, next]);
   if (!id) return null;
   const siteUrl = location.href.replace(/[?#].*$/s, '');

@@ -11,7 +11,11 @@ import { isPhoneButton } from './step.ts';
 import type { StepProps } from './step.ts';
 import { SILENT } from '../../../ui/kit/announced.ts';
 
-/** The phones with all their buttons where an author's task allows them. Otherwise the last answer of each that has asked. */
+/**
+ * Shows the clients' phones during a lesson. The phones have all their buttons if a user-written
+ * exercise allows requests, or if the scenario has multi-step transactions. Otherwise each client
+ * gets a compact row with its latest reply.
+ */
 export function LessonPhones({ textContext, progress, lesson, step: { exercise } }: StepProps) {
   const phones = useApp(({ summary }) => summary.phones);
   const screen = useScreen((state) => state);

@@ -12,7 +12,11 @@ import { itemOfLesson } from '../../content/classics/guided.ts';
 import { useOnwardLabel } from '../../path/use-onward-label.ts';
 import type { MainAction } from '../../../ui/story/main-button.tsx';
 
-function pressOf(
+/**
+ * Returns the label of the lesson's main button in the current state, and whether pressing the
+ * button skips something.
+ */
+function mainButtonLabel(
   context: LessonTextContext,
   progress: LessonProgress,
   scenario: Scenario,
@@ -45,7 +49,7 @@ function pressOf(
   return { label: progress.talkMinutes > 0 ? text.card.theorem : text.lesson.finish };
 }
 
-/** Null while no lesson is open. */
+/** Returns the label and the action of the lesson's main button, or null if no lesson is open. */
 export function useMainAction(textContext: LessonTextContext | null): MainAction | null {
   const { player } = useShell().app;
   const progress = useProgress();
@@ -59,7 +63,7 @@ export function useMainAction(textContext: LessonTextContext | null): MainAction
   if (!textContext || !(progress.lesson ?? progress.refusalReason)) return null;
   const onward = lessons.isSelfStudy() ? onwardLabel : null;
   return {
-    ...pressOf(textContext, progress, scenario, isSolutionPlaying, onward),
+    ...mainButtonLabel(textContext, progress, scenario, isSolutionPlaying, onward),
     isResting,
     onPress: () => player.press(),
   };

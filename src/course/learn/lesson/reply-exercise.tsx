@@ -14,8 +14,11 @@ import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
-/** In the CAP proof exercise, says whether an execution violates consistency, availability or both. */
-function lostIn(
+/**
+ * Returns a sentence on whether an execution of the proof violates consistency, availability, both
+ * or neither.
+ */
+function violationText(
   { oneStory, refused }: ProofWorld,
   { words, text }: StepProps['textContext'],
 ): string {
@@ -55,7 +58,10 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     setBegun(next);
     if (positionOf(next) >= 0) grader.tryProofAnswer(positionOf(next));
   };
-  /** Marks a pair of replies that was tried and failed. A screen reader hears that when the pair is chosen. */
+  /**
+   * Returns true if the learner has tried this pair of replies and it failed. The resulting mark is
+   * hidden from screen readers, which announce the failure when the pair is chosen.
+   */
   const hasFailed = (replies: Partial<ProofReplies>): boolean =>
     progress.triedAnswerIndexes.includes(positionOf(replies)) &&
     !judged[positionOf(replies)]!.worlds.every(isSound);
@@ -111,7 +117,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         </div>
         <p className="lesson-seeds">
           {exercise ? messages.tried({ triedCount, combinationCount }) : all.bet.marking}{' '}
-          {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{messages.none}</b>}
+          {isOver && !judged.some((pair) => pair.worlds.every(isSound)) && <b>{messages.none}</b>}
         </p>
       </div>
       {exercise && !isOver && (
@@ -146,7 +152,7 @@ function WorldButton({
       <b>
         <Tick status={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
       </b>{' '}
-      {world && lostIn(world, textContext)}
+      {world && violationText(world, textContext)}
       {world && (
         <small> {world === progress.shownProofRun ? messages.onMap : messages.showIt}</small>
       )}

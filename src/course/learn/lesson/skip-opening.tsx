@@ -7,7 +7,10 @@ import { loadCourseText } from '../../path/text/load.ts';
 import { useLessons } from '../../lesson/views/kit.ts';
 import type { StepProps } from './step.ts';
 
-/** Up to its exercise, the first lesson shows and asks what the opening did. */
+/**
+ * Offers a link that skips to the first lesson's exercise. It is shown to learners who have seen
+ * the app's opening demo, because the steps before the exercise repeat that demo.
+ */
 export function SkipOpening({ lesson, progress }: StepProps) {
   const { storage } = useShell().app;
   const lessons = useLessons();

@@ -13,7 +13,10 @@ export interface StepProps extends LessonTextProps {
   readonly step: LessonStep;
 }
 
-/** What the column is about at this moment. */
+/**
+ * Returns the kind of content that the lesson's side column currently shows: a prediction question
+ * ('bet') or its 'result', an exercise ('task' or 'proof'), the 'conclusion', or a plain 'caption'.
+ */
 export function contentOf({ step, progress: { phase, scenes, stepIndex } }: StepProps) {
   if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
   if (step.exercise && phase === 'done') return step.exercise.capProof ? 'proof' : 'task';
@@ -22,31 +25,47 @@ export function contentOf({ step, progress: { phase, scenes, stepIndex } }: Step
     : 'caption';
 }
 
-/** An excerpt loads its run again at every step, but that is a new run only if time goes back. */
+/**
+ * Returns true if the current step starts a new run. An answer to a common question may reload the
+ * same run at every step, so there it counts as new only if the simulated time goes back.
+ */
 export function isNewRun({ lesson, scenes, stepIndex }: LessonProgress): boolean {
   if (!lesson?.steps[stepIndex]?.restart) return false;
   return !answerIn(lesson) || scenes[stepIndex]!.from < (scenes[stepIndex - 1]?.until ?? 0);
 }
 
+/** Returns the view of the protocol's internals that the current step shows under the map. */
 export const mechanismOf = ({ lesson, progress }: StepProps) =>
   mechanismAt(lesson, progress.stepIndex);
 
-/** A built-in task has a button for each payment that it needs, in that phone's row, and no other control there. */
+/**
+ * Returns true if the exercise's button for this intervention belongs in a client's phone row. In
+ * built-in lessons, each required payment has its button there, and the row has no other controls.
+ */
 export const isPhoneButton = (lesson: Lesson, offer: LessonIntervention): boolean =>
   builtInLesson(lesson.id) === lesson && offer.kind === 'invoke';
 
+/**
+ * Returns true if the current step shows a dial, which is an interactive figure with its own runs.
+ */
 export const hasDial = ({ lesson, progress }: StepProps): boolean =>
   dialAt(lesson, progress.stepIndex) !== undefined;
 
 export const isDiagram = ({ lesson, progress }: StepProps) =>
   showsDiagram(lesson, progress.stepIndex);
 
-/** The steps that are counted on screen, and the index of the current one. A talk's span several lessons. */
+/**
+ * Returns the steps that the step counter covers, and the index of the current step among them. In
+ * a lecture, these steps span several lessons.
+ */
 export function placeOf(lesson: Lesson, { stepIndex, talkMinutes }: LessonProgress) {
   const stops = stopsOf(talkMinutes);
   const index = indexOfStop(stops, { lesson, stepIndex });
   if (index >= 0) return { stops, index };
-  return { stops: lesson.steps.map((_, each) => ({ lesson, stepIndex: each })), index: stepIndex };
+  return {
+    stops: lesson.steps.map((_, position) => ({ lesson, stepIndex: position })),
+    index: stepIndex,
+  };
 }
 
 /**

@@ -5,7 +5,10 @@ import { TalkSummary } from '../../lesson/views/definitions.tsx';
 import { useLessons, useProgress } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 
-/** The last slide of a talk, which stays up for questions. */
+/**
+ * The last slide of a lecture. It summarises the lecture, and stays on screen while the audience
+ * asks questions.
+ */
 export function TalkEnd({ textContext }: LessonTextProps) {
   const { card, lesson: text } = textContext.text;
   const { app, screen } = useShell();

@@ -1,3 +1,8 @@
+/**
+ * The controls of a lesson's exercise: the goal and its current status, the buttons and settings
+ * that the learner may use, and the hint.
+ */
+
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { isMet, readingsIn, valueAt } from '../../../engine/internal.ts';
@@ -28,9 +33,13 @@ import { isTuned } from '../../../app/run/main-service.ts';
 
 const HINT_AFTER_MS = 60_000;
 /** Offer "Try all" only if there are at least this many combinations of settings. Fewer are quicker to try by hand. */
-const WORTH_TRYING = 5;
+const MIN_COMBINATIONS_FOR_TRY_ALL = 5;
 
-/** Where the task is to stop replicas and no cable may be cut, there are no sides to speak of. */
+/**
+ * Returns the label of a metric in the exercise's goal. If the learner may only crash replicas,
+ * there is no partition, so the size of the largest side is labelled as the number of running
+ * replicas.
+ */
 function goalName(
   { textContext, step }: Pick<StepProps, 'textContext' | 'step'>,
   name: string,
@@ -49,14 +58,17 @@ export function LessonTask(props: StepProps) {
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const { goal, allowed, maxInterventions, pauses, settings = [] } = step.exercise!;
-  const offers = (step.exercise!.buttons ?? []).filter((one) => !isPhoneButton(lesson, one));
+  const offers = (step.exercise!.buttons ?? []).filter((button) => !isPhoneButton(lesson, button));
   const downHosts = useApp(({ summary }) => summary.downHosts);
   const cuts = offers.filter((offer) => offer.kind === 'cut');
   const isCut = useApp(
     ({ summary }) =>
       cuts.length === 1 && cuts[0]!.fibres.every((fibre) => fibre in summary.cutPositions),
   );
-  /** The button that stopped a replica starts it again, and that of a task's only cut repairs it. */
+  /**
+   * Returns the action that a button currently performs. A button that crashed a replica now
+   * restarts it, and the button of an exercise's only cut now repairs that cut.
+   */
   const switched = (offer: LessonIntervention): LessonIntervention => {
     if (offer.kind === 'cut' && isCut && (allowed?.includes('heal') ?? true))
       return { kind: 'heal', fibres: offer.fibres };
@@ -66,7 +78,8 @@ export function LessonTask(props: StepProps) {
       ? { kind: 'restart', host: offer.host }
       : offer;
   };
-  // Tunable speaks of R and W, so only a lesson that has used it offers it.
+  // Offer the tunable mode only in lessons that use it, because other lessons have not introduced R
+  // and W.
   const isTunable = [lesson, ...lesson.steps].some(({ run }) => run?.mode && isTuned(run.mode));
   const { store } = useShell().app;
   const isPaused = useApp((state) => pauseAt(progress, state) !== undefined);
@@ -90,7 +103,10 @@ export function LessonTask(props: StepProps) {
       <TaskStatus {...props} />
       {(allowed?.includes('changeMode') ?? true) && (
         <fieldset disabled={progress.shownSolution !== null}>
-          {/* A built-in task asks only for a mode, and would refuse most other settings. */}
+          {/*
+           * In a built-in exercise, offer only the choice of mode, because the exercise would
+           * reject most other settings.
+           */}
           {builtInLesson(lesson.id) === lesson ? (
             <div className="mode">
               <ModeToggle {...(!isTunable && { modes: ['cp', 'ap'] })} />
@@ -133,7 +149,11 @@ export function LessonTask(props: StepProps) {
   );
 }
 
-/** What a student needs who opens the task from a link. On a phone, a lesson's longer caption leaves no room for it. */
+/**
+ * Shows the basic instructions that a student needs after opening the exercise directly from a
+ * link. On a phone they appear only in homework, because a lesson's longer caption leaves no room
+ * for them.
+ */
 function TaskNotes({ textContext, lesson, step }: StepProps) {
   const { task: text } = textContext.text;
   const othersPay = useApp(hasOtherPayers);
@@ -174,7 +194,7 @@ function Aids({
   return (
     <>
       <div className="lesson-aids" data-slide="omit">
-        {settings >= WORTH_TRYING && !progress.shownSolution && (
+        {settings >= MIN_COMBINATIONS_FOR_TRY_ALL && !progress.shownSolution && (
           <button type="button" className="link" onClick={() => actions.openPanel('cells')}>
             {text.tryAll({ settingCount: settings })}
           </button>
@@ -184,7 +204,7 @@ function Aids({
             {text.hint}
           </button>
         )}
-        {/* In a lesson, the main button shows the solution. */}
+        {/* Only homework needs this link. In a lesson, the main button shows the solution. */}
         {solution && isOpen && isHomework(lesson) && (
           <button type="button" className="link" onClick={() => grader.showSolution()}>
             {text.showSolution}
@@ -224,7 +244,8 @@ function GoalLine({
   const { task: text } = textContext.text;
   const [name] = condition;
   const { latestJudgement, shownSolution, stepResults, stepIndex } = progress;
-  // The step's own readings are not those of a solution that has replaced its run.
+  // While a solution is shown, do not fall back on the step's own metrics, because they describe a
+  // different run.
   const readings = (latestJudgement ?? (shownSolution ? null : stepResults[stepIndex]))?.readings;
   const value = readings?.[name] ?? null;
   const met = readings !== undefined && isMet(condition, readings);
@@ -240,7 +261,9 @@ function GoalLine({
   );
 }
 
-/** The actions of the solution that is playing, each highlighted as it happens. */
+/**
+ * Lists the actions of the solution that is playing, and highlights each action when it happens.
+ */
 function SolutionActions({ textContext, progress, step }: StepProps) {
   const scenario = useApp((state) => state.scenario);
   const { interventions = [] } = step.exercise!.solution!;
@@ -262,7 +285,10 @@ function SolutionActions({ textContext, progress, step }: StepProps) {
   );
 }
 
-/** The goal takes the focus. Until it is met it keeps Enter, which would give the solution away unasked. */
+/**
+ * Shows the exercise's goal and focuses it. Until the goal is met, pressing Enter here does not
+ * trigger the main button, which would reveal the solution by accident.
+ */
 function Goal({ isMet, children }: { readonly isMet: boolean; readonly children: ReactNode }) {
   const entry = useEntry<HTMLUListElement>();
   return (
@@ -276,7 +302,8 @@ function TaskStatus({ textContext, progress }: StepProps) {
   const { task: text, lesson } = textContext.text;
   const actions = useActions();
   const { solution, latestJudgement, settingsOutcomes } = progress;
-  // A run that comes from a link or from Back is simulated again before it has a verdict.
+  // A run that was restored from a link or by the Back button has no verdict until it has been
+  // simulated again. Show a notice in the meantime.
   const isChecking = useApp(
     ({ run }) =>
       !latestJudgement &&

@@ -6,7 +6,10 @@ import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import type { StepProps } from './step.ts';
 
-/** Leads to the whiteboard, where the main button does not. */
+/**
+ * A link that opens the step's run on the whiteboard. It is omitted if the lesson's main button
+ * already does that.
+ */
 export function TryLink({ textContext, lesson, progress: { stepIndex, talkMinutes } }: StepProps) {
   const { app } = useShell();
   const isMain = endsOnTrying(lesson) && stepIndex === lesson.steps.length - 1;

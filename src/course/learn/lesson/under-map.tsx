@@ -8,7 +8,7 @@ import { BoardFigure } from './board-figure.tsx';
 import { contentOf, isDiagram, mechanismOf } from './step.ts';
 import type { StepProps } from './step.ts';
 
-/** True if the step's view would show what the map does not. */
+/** Returns true if the view under the map would show something that the map does not. */
 function useAddsToMap(props: StepProps): boolean {
   const mechanism = mechanismOf(props);
   const hasMap = props.lesson.map !== false || props.step.exercise !== undefined;
@@ -16,13 +16,17 @@ function useAddsToMap(props: StepProps): boolean {
     if (mechanism === null) return false;
     if (mechanism && !hasMap) return true;
     const { view } = mechanism ?? defaultMechanism(scenario, summary.blockTree !== undefined);
-    // Without a partition, this view is a row of the values that the map's boards show.
+    // Without a partition, the `values` view would only repeat the values that the map's labels
+    // show.
     if (view === 'values') return summary.periods.some(({ sides }) => sides.length > 1);
     return view !== 'lanes' || summary.operations.length > 0;
   });
 }
 
-/** The step's figure once it has played, or else its view. With neither, the map takes the room. */
+/**
+ * Renders the area under the map: the step's figure once the step has played, and otherwise its
+ * view of the protocol. If there is neither, it renders nothing and the map takes the space.
+ */
 export function UnderMap(props: StepProps) {
   const { progress, step } = props;
   const { phase, stepIndex, stepResults } = progress;
@@ -30,7 +34,8 @@ export function UnderMap(props: StepProps) {
   const addsToMap = useAddsToMap(props);
   const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
   const mechanism = mechanismOf(props) ?? undefined;
-  // A phone has room for this or for controls, and for no view that the author did not ask for.
+  // A phone has room for either the view or the controls, but not both. It also omits the default
+  // view, and shows only a view that the lesson's author chose.
   const hasControls =
     step.exercise !== undefined || (contentOf(props) === 'bet' && !isDiagram(props));
   if (!drawing && (!addsToMap || (isCompact && (hasControls || !mechanism)))) return null;

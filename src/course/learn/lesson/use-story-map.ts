@@ -6,7 +6,10 @@ import { useShell } from '../../../ui/kit/context.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
 import { lessonAtlas } from '../../../ui/story/story-atlas.ts';
 
-/** Gives the map a story's plain look, with pins only for the lesson's own clients. An open-ended task needs all of it. */
+/**
+ * Simplifies the map during a lesson, and shows markers only for the clients that the lesson uses.
+ * An open-ended exercise keeps the full map.
+ */
 export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void {
   const { screen, words } = useShell();
   const leaderName = words.map.leader;
@@ -21,9 +24,10 @@ export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void
       ),
     );
     const clients = [...new Set([...actors, ...(exercise?.allowed ?? [])])];
-    // Where nobody reads or writes, the replicas' values say nothing.
+    // Hide the replicas' values if no client reads or writes, because the values then never change.
     const boards = clients.length === 0 && showsDiagram(lesson, stepIndex) ? [] : undefined;
-    // An author's lesson may be about a place without a replica.
+    // Zoom the map to the replicas only in built-in lessons. A user-written lesson may be about a
+    // site that has no replica.
     const fit = builtInLesson(lesson.id) === lesson && {
       fitAtlas: lessonAtlas(clients, isCompact),
     };

@@ -1,4 +1,7 @@
-/** The stories, the puzzles and the real databases, as the library lists them. */
+/**
+ * Builds the library page's entries for the short lessons, the real databases and the whiteboard's
+ * puzzles.
+ */
 import { lessonsOf } from '../../lesson/lessons.ts';
 import { openPageAt } from '../../../app/state/page-place.ts';
 import { DATABASES, DATABASE_IDS } from '../../content/answers/databases.ts';

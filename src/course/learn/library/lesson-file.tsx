@@ -10,6 +10,7 @@ import { FileButton } from '../../../ui/kit/inputs.tsx';
 import { useLessons } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 
+/** A button that opens a lesson from a file, and reports why the file is invalid if it is. */
 export function LessonFile({ textContext }: LessonTextProps) {
   const { menu } = textContext.text;
   const { store } = useShell().app;

@@ -1,4 +1,7 @@
-/** Everything that Learn has besides the course. Features bring the entries, through `loadLearnEntries` of their records. */
+/**
+ * The library page, which lists all learning material outside the course. Each installed feature
+ * contributes entries through its `loadLearnEntries` function.
+ */
 import { hasPanel } from '../../../app/state/panels.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { LEARN_KINDS } from '../../../ui/kit/search-entry.ts';
@@ -19,7 +22,7 @@ import '../course/course.css';
 
 const loadEntries: Load<LearnEntry[]> = async (language) => {
   const all = installedFeatures().map(
-    async (one) => (await one.loadLearnEntries?.(language)) ?? [],
+    async (feature) => (await feature.loadLearnEntries?.(language)) ?? [],
   );
   return (await Promise.all(all)).flat();
 };
@@ -32,7 +35,8 @@ export function LibraryPage() {
   const entries = usePanelChunk(loadEntries);
   if (!textContext || !text || !entries) return null;
   const { menu } = textContext.text;
-  // The opening replaces the run, so Back must be able to restore that.
+  // Add an entry to the browser's history first. The opening demo replaces the current run, and
+  // Back must be able to restore that run.
   const inNewEntry = (start: () => void) => () => {
     actions.pushHistoryEntry();
     start();
@@ -69,7 +73,7 @@ interface ListProps {
   readonly entries: readonly LearnEntry[];
 }
 
-/** The entries of one kind, folded under its name. */
+/** Shows the library entries of one kind, in a collapsible section. */
 function Shelf({ kind, text, entries }: ListProps & Pick<LearnEntry, 'kind'>) {
   if (entries.length === 0) return null;
   const topics = new Set(entries.flatMap(({ topic }) => topic ?? []));

@@ -1,4 +1,7 @@
-/** The whiteboard's puzzles, as the library lists them and the search finds them. */
+/**
+ * Builds an entry for each of the whiteboard's puzzles. Both the library page and the search use
+ * these entries.
+ */
 import { WHITEBOARD } from '../../../app/state/board.ts';
 import { isFinished } from '../../path/marks.ts';
 import { openPuzzle } from '../../../app/state/open-puzzle.ts';

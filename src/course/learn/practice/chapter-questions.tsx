@@ -1,4 +1,7 @@
-/** The end of a chapter: its questions, then the score and what to remember. */
+/**
+ * The page at the end of a course chapter. It asks the chapter's questions, and then shows the
+ * score and the chapter's main point.
+ */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { chapterNumberOf, practiceItem } from '../../content/chapters.ts';
@@ -43,15 +46,20 @@ export function ChapterQuestions({
   const missedTwice = sitting.questions.filter(
     (_, index) => index >= sitting.size && !sitting.answers[index]!.isRight,
   );
-  const lessons = [...new Set(missedTwice.map((one) => drawQuestion(one).lesson))];
-  const isWhole = chapter.items.every((one) => isFinished(app.storage, one));
-  // After a question was missed twice, more practice is the advised step, although the course may go on.
+  const lessons = [...new Set(missedTwice.map((question) => drawQuestion(question).lesson))];
+  const isChapterFinished = chapter.items.every((chapterItem) =>
+    isFinished(app.storage, chapterItem),
+  );
+  // If the learner missed a question twice, make more practice the primary button. Continuing the
+  // course remains possible.
   const Onward = lessons.length > 0 ? QuietButton : Button;
   const Again = lessons.length > 0 ? Button : QuietButton;
   const [title, point] = course.chapters[chapter.id];
   return (
     <Page
-      title={course[isWhole ? 'chapterDone' : 'chapter']({ number: chapterNumberOf(item) })}
+      title={course[isChapterFinished ? 'chapterDone' : 'chapter']({
+        number: chapterNumberOf(item),
+      })}
       introduction={title}
     >
       <div className="practice-summary chapter-end">

@@ -1,4 +1,8 @@
-/** A chapter's three questions. Their seed and answers are stored, so that a reload goes on at the next one. */
+/**
+ * Creates and restores a learner's attempt (a sitting) at the three questions that end a chapter.
+ * The seed and the answers are stored, so that after a reload the learner continues with the next
+ * question.
+ */
 import { practiceItem } from '../../content/chapters.ts';
 import type { CourseChapter } from '../../content/chapters.ts';
 import { markEnded, placeMark } from '../../path/marks.ts';
@@ -12,7 +16,10 @@ import type { Answer, SittingControl } from './sitting.ts';
 
 interface SavedSitting {
   readonly seed: number;
-  /** Missing in a sitting that was begun with the topics in `FIRST_EDITION`. */
+  /**
+   * The version of the chapter's topics. It is absent if the attempt began with the topics in
+   * `FIRST_EDITION`.
+   */
   readonly edition?: number;
   readonly answers: readonly Answer[];
   readonly chosen?: string;
@@ -20,7 +27,10 @@ interface SavedSitting {
 
 const EDITION = 2;
 
-/** The topics that have changed since. A saved sitting holds only its seed, so it needs them to draw the same questions. */
+/**
+ * The original topics of the chapters whose topics have since changed. A saved attempt stores only
+ * its seed, so an old attempt needs these topics to generate the same questions again.
+ */
 const FIRST_EDITION: Partial<Record<CourseChapter['id'], ChapterTopics>> = {
   modes: [
     ['majority', 'refuse'],
@@ -51,7 +61,8 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
   control.store.subscribe((sitting) => {
     const { answers, chosen, questions, size } = sitting!;
     writeMark(storage, placeMark(item), JSON.stringify({ seed, edition, answers, chosen }));
-    // Every miss brings a second try, so the tick needs a right answer to each of those.
+    // The chapter's questions count as passed if every second try was right. Each wrong first
+    // answer adds a second try.
     const isEarned = answers.slice(size).every(({ isRight }) => isRight);
     if (answers.length === questions.length) markEnded(storage, item, isEarned);
   });
@@ -61,7 +72,10 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
 export const newChapterSitting = (storage: Storage, chapter: CourseChapter): SittingControl =>
   sittingAt(storage, chapter, { seed: newSetNumber(), edition: EDITION, answers: [] });
 
-/** Null if nothing is stored, or it is damaged. */
+/**
+ * Restores the learner's saved attempt at the chapter's questions. Returns null if nothing is
+ * stored, or if the stored data is damaged.
+ */
 export const storedChapterSitting = (
   storage: Storage,
   chapter: CourseChapter,

@@ -9,14 +9,17 @@ import { chapterNumberOf } from '../../content/chapters.ts';
 
 const chapterOf = (id: string): number => chapterNumberOf({ kind: 'lesson', id });
 
-/** The ids of the lessons that Practice takes as known: the first chapter's, and any that was seen to its end. */
+/**
+ * Returns the ids of the lessons that practice questions may assume as known: the lessons of the
+ * first chapter, and every lesson that the learner has reached the end of.
+ */
 export function useLessonsHad(): string[] {
   const { storage } = useShell().app;
   const ids = NUMBERED.map(({ id }) => id);
   return ids.filter((id) => chapterOf(id) === 1 || hasEnded(storage, { kind: 'lesson', id }));
 }
 
-/** Says so if a question's lesson is still ahead of the learner. */
+/** Shows a note if a question is based on a lesson that the learner has not reached yet. */
 export function LessonAhead({
   text,
   id,
@@ -32,7 +35,7 @@ export function LessonAhead({
 export function LessonLink({ text, id }: { readonly text: PracticeMessages; readonly id: string }) {
   const context = useLessonTextContext();
   const lessons = useLessons();
-  const lesson = NUMBERED.find((one) => one.id === id)!;
+  const lesson = NUMBERED.find((candidate) => candidate.id === id)!;
   return (
     context && (
       <NavigationLink

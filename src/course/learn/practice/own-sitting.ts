@@ -1,4 +1,8 @@
-/** The set of ten. The tab keeps it, so that a learner can visit a lesson or reload, and go on. */
+/**
+ * Holds the learner's current attempt (a sitting) at a set of ten practice questions. It is saved
+ * in the browser tab's storage, so that the learner can open a lesson or reload the page and then
+ * continue.
+ */
 import { orNull } from '../../../app/my-work/library.ts';
 import { readRunText, writeRunText } from '../../../app/persistence/saved.ts';
 import { perApp } from '../../../app/state/per-app.ts';
@@ -9,7 +13,7 @@ import type { Sitting } from './sitting.ts';
 
 const KEY = 'cap-local-practice-set';
 
-const isWhole = ({ questions, answers, index, size }: Sitting): boolean =>
+const isValidSitting = ({ questions, answers, index, size }: Sitting): boolean =>
   questions.every(({ kind, seed }) => KINDS.includes(kind) && Number.isSafeInteger(seed)) &&
   answers.every(({ isRight }) => typeof isRight === 'boolean') &&
   answers.length <= questions.length &&
@@ -17,13 +21,14 @@ const isWhole = ({ questions, answers, index, size }: Sitting): boolean =>
   index >= 0 &&
   size <= questions.length;
 
-/** Null if nothing is stored, or it is damaged. */
+/** Returns the saved attempt, or null if nothing is stored or the stored data is damaged. */
 const storedSitting = (tab: Storage): Sitting | null =>
   orNull(() => {
     const { sitting, linked } = JSON.parse(readRunText(tab, KEY));
-    // A link to another set shows that set's start, from where this one can be continued.
+    // If the address now names a different question set, show that set's start page instead of the
+    // saved attempt. The start page has a button to resume the attempt.
     const isOnScreen = sitting.isOnScreen === true && linked === setNumberIn(location.search);
-    return isWhole(sitting) ? { ...sitting, isOnScreen } : null;
+    return isValidSitting(sitting) ? { ...sitting, isOnScreen } : null;
   });
 
 export const sittingOf = perApp(({ storage, tabStorage }) => {

@@ -1,4 +1,7 @@
-/** Shows a question's scenes in a figure's app. */
+/**
+ * Plays the simulated runs (scenes) of a practice question in a small, separate instance of the
+ * app, so that the user's own run is not affected.
+ */
 import { createFigureApp } from '../../figure/run/figure-run.ts';
 import type { FigurePorts } from '../../figure/run/figure-run.ts';
 import type { Step } from '../../../app/player/script.ts';
@@ -7,7 +10,10 @@ import type { State } from '../../../app/state/state.ts';
 import { ASKED_AT, endOf, requestsEndOf, runOf } from './scene.ts';
 import type { Scene } from './scene.ts';
 
-/** A request then takes up to two seconds on screen, and so does the repair. */
+/**
+ * The playback speeds, in simulated seconds per real second. A request takes up to two real
+ * seconds, and so does the convergence after a repair.
+ */
 const REQUEST_SPEED = 0.15;
 const REPAIR_SPEED = 1.5;
 
@@ -18,7 +24,10 @@ export class Playback {
     this.app = createFigureApp(ports);
   }
 
-  /** Shows the moment before the first request. At this prompt the map does not mark who would refuse. */
+  /**
+   * Shows the scene just before its first request. The `answer` prompt keeps the map from marking
+   * the replicas that would refuse, which would give away the answer.
+   */
   ask(scene: Scene): void {
     this.perform([{ id: 'ask', start: { run: runOf(scene), at: ASKED_AT }, prompt: 'answer' }]);
   }
@@ -52,6 +61,6 @@ export class Playback {
   }
 }
 
-/** True once the picture shows the scene's last moment. */
+/** Returns true once the playback shows the end of the scene. */
 export const isAtEnd = ({ guided, summary, seekStatus }: State, scene: Scene): boolean =>
   guided?.phase === 'done' && seekStatus === null && summary.time >= endOf(scene);

@@ -56,7 +56,8 @@ export const shareContent = (): PageContent => ({
 export function PracticePage() {
   const [text, words] = usePanelChunk(load) ?? [];
   const { app, language, screen } = useShell();
-  // The page's own wording has the units and names of whichever system is open behind it.
+  // Use the default texts here. The app's current texts have the units and names of whichever
+  // system is open behind this page.
   const shell = useMemo(
     () => words && { app, language, screen, words },
     [app, language, screen, words],
@@ -73,7 +74,8 @@ export function PracticePage() {
 
 function Practice({ text }: { readonly text: PracticeMessages }) {
   const { app } = useShell();
-  // One chapter's questions can lead to another's, which changes only the address.
+  // Render again when another course item is requested. Moving from one chapter's questions to
+  // another's changes only the address, which would not trigger a render.
   useStore(requestedItem(app));
   const control = sittingOf(app);
   const { store, start, show } = control;
@@ -150,7 +152,10 @@ function Practice({ text }: { readonly text: PracticeMessages }) {
 
 const ISLAND = mumbai.cuts[0]!;
 
-/** The opening's partition, which a learner has seen. */
+/**
+ * The default picture of the start page. It shows the partition from the app's opening demo, which
+ * the learner has already seen.
+ */
 const EXAMPLE: Scene = {
   setting: CP,
   layout: {
@@ -162,7 +167,10 @@ const EXAMPLE: Scene = {
   acts: PEOPLE.map(reads),
 };
 
-/** Pictures `kind`, if the set will start with a kind that was missed. */
+/**
+ * Shows the picture on the start page. If the next set begins with a `kind` of question that the
+ * learner missed, it shows an example of that kind.
+ */
 function Example({
   text,
   kind,

@@ -1,4 +1,7 @@
-/** One question: the learner chooses, the run plays, and then the verdict and its reason appear. */
+/**
+ * Shows one practice question. The learner chooses an option, the simulated run plays, and then the
+ * verdict and its explanation appear.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { ReadingValues } from '../../../engine/internal.ts';
@@ -18,7 +21,10 @@ import type { QuestionRef } from './set.ts';
 import type { SittingControl } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
-/** Each option's readings. Null while they are being measured. */
+/**
+ * Simulates each option's run in a worker, and returns the metrics of each run. Returns null until
+ * they are ready, and 'failed' on an error.
+ */
 function useReadings(runner: PageTaskRunner, question: Question) {
   const [readings, setReadings] = useState<readonly ReadingValues[] | 'failed' | null>(null);
   useEffect(() => {
@@ -127,7 +133,8 @@ function Asking({
       </div>
       <fieldset className="practice-options" aria-labelledby="practice-prompt">
         {question.options.map((option) => (
-          // The second click of a double click on Next must not answer a question unseen.
+          // Ignore the second click of a double click. Otherwise a double click on Next would
+          // answer the following question by accident.
           <button
             key={option.id}
             type="button"
@@ -176,10 +183,12 @@ function Result(
   const { question, wording, chosen, played, right } = props;
   const { sitting: text } = wording.text;
   const labelOf = (option: Option) => ({ answer: option.label(wording) });
-  // A choice is understood by seeing another: the right one, or after that each in turn.
+  // Offer to play another option for comparison: first the right option, and after that the option
+  // that follows it.
   const { options } = question;
   const other = played === right ? options[(options.indexOf(right) + 1) % options.length]! : right;
-  // Below the right answer, the story of a wrong choice's run would read as that answer's.
+  // If the run on screen belongs to a wrong option, put its explanation above the right answer.
+  // Below it, the explanation would seem to describe the right answer.
   const explainsMistake = chosen !== right && played.scene !== right.scene;
   const mistake = chosen === right ? undefined : chosen.mistake?.(wording);
   const whyRight = explainsMistake && played === chosen && question.whyRight?.(wording);

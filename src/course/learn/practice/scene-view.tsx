@@ -1,4 +1,7 @@
-/** A question's picture: the mode, the map, and what each person has been told. */
+/**
+ * The picture of a practice question. It shows the consistency mode, the map, and the reply that
+ * each person has received.
+ */
 import { sum } from 'd3-array';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { OperationRecord } from '../../../engine/internal.ts';
@@ -21,7 +24,10 @@ import { HOSTS, PEOPLE, requestsEndOf, sideOf } from './scene.ts';
 import type { Act, Person, Scene } from './scene.ts';
 import type { PracticeMessages } from './text/en.ts';
 
-/** `begin` shows the first scene. */
+/**
+ * Creates and runs the player of a question's scenes for the lifetime of the component. `begin` is
+ * called once, to show the first scene.
+ */
 export function usePlayback(begin: (playback: Playback) => void): Playback {
   const [playback] = useState(() => {
     const created = new Playback(browserFigurePorts());
@@ -46,7 +52,7 @@ export function SceneView({
   ...props
 }: SceneProps & {
   readonly playback: Playback;
-  /** What the learner has yet to choose. */
+  /** The setting that the learner still has to choose. Its value is hidden until then. */
   readonly open?: Question['chooses'];
 }) {
   const { words, language } = useShell();
@@ -83,8 +89,9 @@ export function SceneView({
 }
 
 /**
- * A side goes by its colour alone: a phone has no room for a label beside each, so sizes are given below the map.
- * Only a replica that has refused somebody says so.
+ * Simplifies the map for a practice question. The sides of a partition are marked only by colour,
+ * because a phone has no room for their labels, and their sizes are listed below the map. A replica
+ * is marked as refusing only after it has actually refused a request.
  */
 function plainModel(
   { tags }: PracticeMessages,
@@ -121,7 +128,10 @@ function plainModel(
   };
 }
 
-/** What a person reaches may lie beyond a replica that is down, so the map says where messages can still pass one. */
+/**
+ * Returns map tags that say that messages can still pass through the site of a crashed replica.
+ * Without them, the replicas beyond that site would look unreachable.
+ */
 const passingTags = (
   { tags }: PracticeMessages,
   { fibres }: State['scenario'],
@@ -162,7 +172,7 @@ function SceneMap({ text, scene }: SceneProps) {
         kind: 'phone',
         role: 'group',
         canDraw: false,
-        // Heartbeats, votes and election timers would be unexplained marks.
+        // Hide heartbeats, votes and election timers, because the question does not explain them.
         frameSource: () => {
           if (!app.store.getState().playing) return { dots: [], epoch: -1, isPaused: true };
           const frame = frameSource();
@@ -180,7 +190,7 @@ function SceneMap({ text, scene }: SceneProps) {
   );
 }
 
-/** What became of a finished request. */
+/** Returns the text for the outcome of a finished request, and whether that outcome is bad. */
 function replyOf(
   { text: { tags }, scene: { data } }: SceneProps,
   act: Act,
@@ -202,13 +212,17 @@ function replyOf(
   return { text: (isBad ? lost : stays)(act), isBad };
 }
 
-/** The sum of the confirmed payments or likes among `acts`. */
+/** Returns the total amount of the confirmed payments or likes among `acts`. */
 const confirmedSum = (summary: State['summary'], acts: readonly Act[]): number =>
   sum(acts, (act) =>
     act.kind !== 'read' && requestOf(summary, act.by)?.outcome === 'ok' ? act.amount : 0,
   );
 
-/** How many running replicas a person reaches or, after the repair, what that side held before it. */
+/**
+ * Returns the note beside a person, which gives the number of running replicas that the person can
+ * reach. After the partition has healed, it instead gives the value that the person's side held
+ * before.
+ */
 function sideNote(
   { text: { tags }, scene }: SceneProps,
   person: Person,

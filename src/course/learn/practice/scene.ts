@@ -1,4 +1,8 @@
-/** What a question draws: Mumbai's five replicas, their sides, the mode, and where Asha and Ravi are. */
+/**
+ * Describes the situation (scene) of a practice question, and turns it into a simulation run. A
+ * scene has Mumbai's five replicas, a partition, a consistency mode, and the requests of the two
+ * clients, Asha and Ravi.
+ */
 import { ENGINE_REVISION, mumbai, sidesOf, majorityOf } from '../../../engine/internal.ts';
 import type {
   Intervention,
@@ -18,6 +22,10 @@ export type Setting =
   | { readonly mode: 'cp' | 'ap' }
   | { readonly mode: 'tunable'; readonly read: number; readonly write: number };
 
+/**
+ * A partition of the replicas: the cut cables, the hosts on each side, and the replica that each
+ * person uses.
+ */
 export interface Layout {
   readonly cut: readonly string[];
   readonly sides: readonly (readonly string[])[];
@@ -30,7 +38,7 @@ export type Act =
       readonly kind: 'pay' | 'add';
       readonly by: Person;
       readonly amount: number;
-      /** Sent at the same instant as the request before it. */
+      /** True if the request is sent at the same instant as the previous request. */
       readonly isConcurrent?: boolean;
     };
 
@@ -38,34 +46,49 @@ export interface Scene {
   readonly setting: Setting;
   readonly layout: Layout;
   readonly initial: number;
-  /** Without it, the value is a wallet's balance. */
+  /** The kind of data that is stored. If it is absent, the value is a wallet's balance. */
   readonly data?: KeySettings & { readonly unit: 'likes' | 'seats' };
   readonly crashed?: readonly string[];
+  /** The host whose clock is ahead. */
   readonly fastClock?: string;
-  /** Set if the question is about the leader, who is otherwise not marked. */
+  /**
+   * The host that is made the leader. It is set only if the question is about the leader, because
+   * the map then marks the leader.
+   */
   readonly leader?: string;
   readonly acts: readonly Act[];
+  /** True if the partition heals after the requests. */
   readonly repairs?: boolean;
-  /** The cut comes this long after the first request, and not before it. */
+  /** If set, the partition starts this long after the first request, instead of before it. */
   readonly cutAfter?: Micros;
-  /** The cut is repaired once that request has timed out, and the phone sends it again with this id. */
+  /**
+   * If set, the partition heals once the first request has timed out, and the client retries with
+   * the same or a new request id.
+   */
   readonly retryId?: 'same' | 'new';
 }
 
-/** On a phone, a pin at Worli covers the cuts beside it, and so do the boards if Worli is cut off alone. */
-const CROWDED = 'worli';
-const PIN_HOSTS = HOSTS.filter((host) => host !== CROWDED);
+/**
+ * A site that layouts avoid, because the map is too crowded there on a phone. A person's marker at
+ * Worli would cover the nearby cuts, and so would the replicas' labels if Worli alone were cut off.
+ */
+const CROWDED_SITE = 'worli';
+const PIN_HOSTS = HOSTS.filter((host) => host !== CROWDED_SITE);
 
-/** A side that is joined only across the harbour curves around BKC. */
+/**
+ * Returns true if a side of the partition would be hard to recognise on the map: Worli alone, or a
+ * side that is connected only across the harbour and so curves around BKC.
+ */
 const isHardToSee = (side: readonly string[]): boolean =>
-  side.join() === CROWDED ||
+  side.join() === CROWDED_SITE ||
   (side.includes('nariman-point') && side.includes('vashi') && !side.includes('bkc'));
 
 function layoutsOf(fibres: readonly string[]): Layout[] {
   const sides = sidesOf(mumbai, fibres).map(({ hosts }) => hosts);
   const isNeeded = ({ a, b }: { a: string; b: string }) =>
     !sides.some((side) => side.includes(a) && side.includes(b));
-  // A cut cable inside a side would look as if it mattered.
+  // Reject cuts that make more than three sides. Also reject cuts that include a cable within a
+  // side, because that cable would look as if it mattered.
   if (sides.length > 3 || mumbai.fibres.filter(isNeeded).length < fibres.length) return [];
   if (sides.some(isHardToSee)) return [];
   return PIN_HOSTS.flatMap((asha) =>
@@ -79,7 +102,10 @@ function layoutsOf(fibres: readonly string[]): Layout[] {
 
 let layouts: readonly Layout[] | undefined;
 
-/** One of the ways to cut the city into at most three sides, with the two people at different replicas. */
+/**
+ * Picks a random layout that satisfies `fits`. A layout divides the replicas into at most three
+ * sides, and puts the two people at different replicas.
+ */
 export function drawLayout(random: SeededRandom, fits: (layout: Layout) => boolean): Layout {
   layouts ??= mumbai.fibres
     .reduce<string[][]>((cuts, { id }) => cuts.flatMap((cut) => [cut, [...cut, id]]), [[]])
@@ -89,30 +115,38 @@ export function drawLayout(random: SeededRandom, fits: (layout: Layout) => boole
 
 export const sideOf = ({ sides, hostOf }: Layout, person: Person): readonly string[] =>
   sides.find((side) => side.includes(hostOf[person]))!;
+/** Returns the number of replicas on the person's side of the partition. */
 export const sizeOf = (layout: Layout, person: Person): number => sideOf(layout, person).length;
 export const areTogether = (layout: Layout): boolean =>
   sideOf(layout, 'asha') === sideOf(layout, 'ravi');
 export const isWhole = ({ sides }: Layout): boolean => sides.length === 1;
-/** Two sides, with one person on each. */
+/** Returns true if there are exactly two sides, with one person on each. */
 export const isSplit = (layout: Layout): boolean =>
   layout.sides.length === 2 && !areTogether(layout);
 
 const FAULTS_AT: Micros = 1_000_000;
-/** By now every replica has noticed the faults, and a majority has a leader. */
+/**
+ * The time of the first request. By then every replica has detected the faults, and a majority has
+ * elected a leader.
+ */
 export const ASKED_AT: Micros = 4_000_000;
-/** The slowest request, and its copies to the other replicas, take less. */
-const REQUEST: Micros = 300_000;
+/**
+ * The time allowed for each request. It is longer than the slowest request takes, including its
+ * replication to the other replicas.
+ */
+const REQUEST_DURATION: Micros = 300_000;
 const CONVERGENCE: Micros = 3_000_000;
-/** A phone gives up after a second. */
+/** A delay that is just longer than the clients' timeout of one second. */
 const AFTER_TIMEOUT: Micros = 1_100_000;
 const KEY = 'wallet';
 
 const startOf = (acts: readonly Act[], index: number): Micros =>
   ASKED_AT +
-  REQUEST *
+  REQUEST_DURATION *
     acts.slice(1, index + 1).filter((act) => act.kind === 'read' || !act.isConcurrent).length;
 
-export const requestsEndOf = ({ acts }: Scene): Micros => startOf(acts, acts.length - 1) + REQUEST;
+export const requestsEndOf = ({ acts }: Scene): Micros =>
+  startOf(acts, acts.length - 1) + REQUEST_DURATION;
 export const endOf = (scene: Scene): Micros =>
   requestsEndOf(scene) + (scene.repairs || scene.cutAfter ? CONVERGENCE : 0);
 
@@ -154,7 +188,7 @@ export function runOf(scene: Scene): Run {
     initial: { [KEY]: initial },
     ...(data && { keys: { [KEY]: data } }),
     ...(retryId && { retry: { id: retryId, backoff: [AFTER_TIMEOUT] } }),
-    // The replica whose election timer runs out first wins.
+    // Make `leader` win the first election, by starting it with an expired election timer.
     ...(leader && { raft: { start: { [leader]: { elapsed: 300_000 } } } }),
   };
   return {

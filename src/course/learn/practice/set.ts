@@ -1,4 +1,12 @@
-/** Draws sets of questions. A released link names a set by its number, so what a number draws must not change. */
+/**
+ * Generates sets of practice questions. A question is identified by its kind and a seed, and is
+ * generated again from them whenever it is needed. To "draw" means to generate at random from a
+ * seed.
+ *
+ * A published link identifies a set by a number, which is the seed of its questions. So the
+ * questions that a number generates must never change, including the second tries that follow wrong
+ * answers.
+ */
 import { SeededRandom } from '../../../engine/internal.ts';
 import { crash, latency, majority, quorum } from './kinds/availability.ts';
 import { product, survive } from './kinds/choices.ts';
@@ -10,8 +18,9 @@ import type { Draw, Question } from './question.ts';
 import { PEOPLE, sizeOf } from './scene.ts';
 
 /**
- * In the order in which a set from the whole course asks them. Saved sittings depend on the order of the kinds that
- * `NUMBERED_KINDS` lacks, so a new kind must come after those.
+ * The generator of each kind of question, in the order in which a set on the whole course asks
+ * them. Add a new kind at the end. The random numbers of the kinds that are not in `NUMBERED_KINDS`
+ * depend on their order here, and saved attempts depend on those numbers.
  */
 export const DRAWS = {
   majority,
@@ -34,7 +43,10 @@ export const DRAWS = {
 export type Kind = keyof typeof DRAWS;
 export const KINDS = Object.keys(DRAWS) as Kind[];
 
-/** The kinds of `?practice=NUMBER`. Never change this list: its length and order decide what every number draws. */
+/**
+ * The kinds of question in a numbered set (`?practice=NUMBER`). Never change this list, because its
+ * length and order determine the questions of every number.
+ */
 const NUMBERED_KINDS = [
   'majority',
   'read',
@@ -52,6 +64,7 @@ const NUMBERED_KINDS = [
 
 type NumberedKind = (typeof NUMBERED_KINDS)[number];
 
+/** Identifies a question. The same kind and seed always generate the same question. */
 export interface QuestionRef<Name extends string = Kind> {
   readonly kind: Name;
   readonly seed: number;
@@ -60,7 +73,10 @@ export interface QuestionRef<Name extends string = Kind> {
 export const SET_SIZE = 10;
 const ALWAYS_ASKED: readonly NumberedKind[] = ['majority', 'product'];
 
-/** Ten of `kinds`: first those in `missed`. */
+/**
+ * Picks ten of `kinds` at random, and returns a question of each. The kinds in `missed` are
+ * preferred and come first.
+ */
 function chooseKinds<Name extends string>(
   seed: number,
   kinds: readonly (Name | NumberedKind)[],
@@ -74,10 +90,14 @@ function chooseKinds<Name extends string>(
     .map((kind) => ({ kind, seed }));
 }
 
-/** The questions and sets that `draws` gives. Added kinds appear only in a learner's own sets. */
+/**
+ * Returns the functions that generate questions and sets from the generators in `draws`. Kinds that
+ * are not in `NUMBERED_KINDS` appear only in a learner's personal sets.
+ */
 export function questionBank<Name extends string>(draws: Record<Name | NumberedKind, Draw>) {
   const kinds = Object.keys(draws) as (keyof typeof draws)[];
-  // Each kind has its own stream of random numbers. Added kinds come last, so that the others keep theirs.
+  // Give each kind its own stream of random numbers. Newer kinds come last, so that adding a kind
+  // does not change the streams of the others.
   const streams = [...new Set([...NUMBERED_KINDS, ...kinds])];
 
   const drawQuestion = ({ kind, seed }: QuestionRef<keyof typeof draws>): Question => {
@@ -86,10 +106,13 @@ export function questionBank<Name extends string>(draws: Record<Name | NumberedK
     return { ...question, options: shuffled(random, question.options) };
   };
 
-  /** The set that `?practice=NUMBER` names, which is the same for everybody. */
+  /** Returns the set for `?practice=NUMBER`, which is the same for every learner. */
   const drawNumberedSet = (number: number) => chooseKinds<Name>(number, NUMBERED_KINDS);
 
-  /** A learner's own set from the whole course, which begins with the kinds in `due`. */
+  /**
+   * Returns a personal set that covers the whole course. It begins with the kinds in `due`, which
+   * the learner has missed before.
+   */
   const drawSet = (seed: number, due: readonly string[] = []) => {
     const missed = kinds.filter((kind) => due.includes(kind));
     return chooseKinds<Name>(seed, kinds, missed);
@@ -105,26 +128,39 @@ const MAX_SET_NUMBER = 999_999;
 export const newSetNumber = (): number =>
   1 + (crypto.getRandomValues(new Uint32Array(1))[0]! % MAX_SET_NUMBER);
 
-/** The number in `?practice=NUMBER`. Null if there is none. */
+/**
+ * Returns the number in the query string `?practice=NUMBER`, null if there is none, or 'damaged' if
+ * the value is not a valid set number.
+ */
 export function setNumberIn(search: string): number | null | 'damaged' {
   const text = new URLSearchParams(search).get('practice');
   if (!text) return null;
   return /^[1-9]\d*$/.test(text) && Number(text) <= MAX_SET_NUMBER ? Number(text) : 'damaged';
 }
 
-/** The same kind in another situation, which no set's number draws. */
+/**
+ * Returns another question of the same kind. Its seed is above all set numbers, so it is not one of
+ * a numbered set's ten questions.
+ */
 export const retryOf = ({ kind, seed }: QuestionRef): QuestionRef => ({
   kind,
   seed: seed + MAX_SET_NUMBER,
 });
 
-/** What a question is about: its lesson, and its mode unless the learner chooses that. */
+/**
+ * Returns the question's topic: the id of its lesson, followed by its consistency mode or by the
+ * setting that the learner has to choose.
+ */
 export function topicOf(ref: QuestionRef): string {
   const question = drawQuestion(ref);
   return `${question.lesson} ${question.chooses ?? firstSceneOf(question).setting.mode}`;
 }
 
-/** The rarest topic is one draw in six. The limit is for a stored topic that the kind does not have. */
+/**
+ * The maximum number of questions to generate in a search. Even the rarest topic occurs in one of
+ * six questions, so the limit only ends searches that cannot succeed, as for a stored topic that
+ * the kind does not have.
+ */
 const MOST_DRAWS = 200;
 
 function firstFrom(ref: QuestionRef, fits: (tried: QuestionRef) => boolean): QuestionRef | null {
@@ -133,11 +169,17 @@ function firstFrom(ref: QuestionRef, fits: (tried: QuestionRef) => boolean): Que
   return null;
 }
 
-/** The first situation, from `ref` on, whose topic starts with `topic`. */
+/**
+ * Returns the first question whose topic starts with `topic`, trying `ref` and then further seeds
+ * of the same kind. Returns `ref` if none is found.
+ */
 export const onTopic = (ref: QuestionRef, topic = ''): QuestionRef =>
   firstFrom(ref, (tried) => topicOf(tried).startsWith(topic)) ?? ref;
 
-/** What the learner has to reason from. Other amounts or other stations do not make another question. */
+/**
+ * Returns a key for the facts from which the learner has to reason. Questions that differ only in
+ * amounts or place names have the same key.
+ */
 function premisesOf(ref: QuestionRef): string {
   const { setting, data, layout, leader, fastClock, crashed, cutAfter, retryId } = firstSceneOf(
     drawQuestion(ref),
@@ -151,7 +193,10 @@ function premisesOf(ref: QuestionRef): string {
   return JSON.stringify([ref.kind, setting, data, people, crashed?.length]);
 }
 
-/** A question on the lesson and mode of `missed`. Its premises differ from all in `asked`, if the topic has others. */
+/**
+ * Returns the question to ask after a wrong answer to `missed`. It has the same lesson and mode. If
+ * possible, its premises differ from those of every question in `asked`.
+ */
 export function secondTryOf(missed: QuestionRef, asked: readonly QuestionRef[]): QuestionRef {
   const { lesson, secondTry } = drawQuestion(missed);
   const topic = secondTry ? `${lesson} ${secondTry[1]}` : topicOf(missed);
@@ -163,7 +208,10 @@ export function secondTryOf(missed: QuestionRef, asked: readonly QuestionRef[]):
   );
 }
 
-/** Each of a chapter's questions is a kind and the start of its topic. */
+/**
+ * The questions of a chapter. Each is given as a kind of question and a prefix of its topic (see
+ * `topicOf`).
+ */
 export type ChapterTopics = readonly (readonly [kind: Kind, topic: string])[];
 
 export const drawChapterSet = (
@@ -172,13 +220,18 @@ export const drawChapterSet = (
 ): QuestionRef[] =>
   questions.map(([kind, lesson], index) => onTopic({ kind, seed: seed + index }, lesson));
 
-/** A product is the same question whichever cables are cut. Each product has a second try of its own, which identifies it. */
+/**
+ * Returns a key that is equal for questions that would feel like repeats. A question on choosing a
+ * product's mode is the same whichever cables are cut, so it is identified by its `secondTry`,
+ * which is unique to the product.
+ */
 const situationOf = (ref: QuestionRef): string =>
   drawQuestion(ref).secondTry?.join() ?? premisesOf(ref);
 
 /**
- * Begins with `missed`, and fills the set with questions on `lessons`. The first lessons have fewer than ten kinds, so a
- * kind may come again in another situation.
+ * Returns a set that begins with `missed`, and is filled up with questions on the given `lessons`.
+ * The first lessons have fewer than ten kinds of question, so a kind may occur again with different
+ * premises.
  */
 export function drawReachedSet(
   seed: number,
@@ -186,7 +239,8 @@ export function drawReachedSet(
   lessons: readonly string[],
 ): QuestionRef[] {
   const set = missed.slice(0, SET_SIZE);
-  // `lost` asks the same question as `repair`, with answers that vary.
+  // Leave out the kind `repair`, because the kind `lost` asks the same question with more varied
+  // answers.
   const kinds = shuffled(new SeededRandom(seed), KINDS).filter((kind) => kind !== 'repair');
   for (let turn = 0; set.length < SET_SIZE && turn < MOST_DRAWS; turn++) {
     const ref = { kind: kinds[turn % kinds.length]!, seed: seed + turn };

@@ -1,4 +1,6 @@
-/** A set in progress, and its summary. */
+/**
+ * Shows a learner's attempt (a sitting) at a set of practice questions, and the summary at its end.
+ */
 import { useEffect, useState } from 'react';
 import { Button, QuietButton, ToolButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -93,7 +95,7 @@ export function Summary({ text, sitting, onMore }: SittingProps & { readonly onM
   const { actions } = useShell().app;
   const { questions, answers, setNumber } = sitting;
   const missed = questions.filter((_, index) => !answers[index]!.isRight);
-  const lessons = [...new Set(missed.map((one) => drawQuestion(one).lesson))];
+  const lessons = [...new Set(missed.map((question) => drawQuestion(question).lesson))];
   return (
     <div className="practice-summary">
       {setNumber !== null && <p className="second">{text.end.set({ number: setNumber })}</p>}

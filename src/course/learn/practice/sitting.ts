@@ -1,4 +1,7 @@
-/** A set of questions that is being answered. */
+/**
+ * The state of a sitting, which is a learner's attempt at one set of practice questions. For each
+ * question of the set that is answered wrongly, a similar question is appended as a second try.
+ */
 import { createStore } from 'zustand/vanilla';
 import { recordAnswer } from '../../lesson/practice-record.ts';
 import { retryOf, secondTryOf, topicOf } from './set.ts';
@@ -11,16 +14,21 @@ export interface Answer {
 }
 
 export interface Sitting {
-  /** Set if the questions came by link. */
+  /** The set's number if the questions came from a link, or null for a personal set. */
   readonly setNumber: number | null;
-  /** The set, and then one more question for each that was missed in it. */
+  /** The set's questions, followed by a second try for each question that was answered wrongly. */
   readonly questions: readonly QuestionRef[];
-  /** The number of questions before the second tries. */
+  /** The number of questions in the set itself, without the second tries. */
   readonly size: number;
   readonly answers: readonly Answer[];
-  /** The option chosen for the open question, until its run has judged it. */
+  /**
+   * The id of the option chosen for the current question. It is cleared once the run has played and
+   * the answer is recorded.
+   */
   readonly chosen?: string | undefined;
-  /** Past the last question, the sitting is over. */
+  /**
+   * The index of the current question. It equals the number of questions once the attempt is over.
+   */
   readonly index: number;
   readonly isOnScreen: boolean;
 }
@@ -28,7 +36,7 @@ export interface Sitting {
 export function withAnswer(sitting: Sitting, answer: Answer): Sitting {
   const { questions, answers, size, setNumber } = sitting;
   const asked = questions[answers.length]!;
-  // A released link also fixes the second tries of its set.
+  // A numbered set uses `retryOf`, because a published link must keep giving the same second tries.
   const retry = () => (setNumber === null ? secondTryOf(asked, questions) : retryOf(asked));
   const comesBack = !answer.isRight && answers.length < size;
   return {

@@ -5,6 +5,9 @@ import { useLessonTextContext, useLessons, useProgress } from '../../lesson/view
 import { SettingsTable } from '../../lesson/views/settings-table.tsx';
 import { NoLesson } from './no-lesson.ts';
 
+/**
+ * A panel that tries every combination of an exercise's settings, and shows the results in a table.
+ */
 export function CellsPanel() {
   const context = useLessonTextContext();
   const { grader } = useLessons();

@@ -1,7 +1,10 @@
 import { useEffect } from 'react';
 import { useActions } from '../../../ui/kit/context.ts';
 
-/** Closes a lesson's panel that has nothing to show, as when the browser's Forward opens it after the lesson. */
+/**
+ * Closes the current panel. A lesson's panel renders this if it has nothing to show, as when the
+ * browser's Forward button reopens it after the lesson has ended.
+ */
 export function NoLesson() {
   const { openPanel } = useActions();
   useEffect(() => openPanel(null), [openPanel]);

@@ -9,6 +9,10 @@ import { useLessonTextContext, useLessons, useProgress } from '../../lesson/view
 import { LessonLink } from './lesson-link.tsx';
 import { NoLesson } from './no-lesson.ts';
 
+/**
+ * The lesson's menu. It lists the steps so that the learner can jump to one, and offers to share,
+ * print or leave the lesson.
+ */
 export function PartsPanel() {
   const context = useLessonTextContext();
   const lessons = useLessons();

@@ -8,12 +8,17 @@ import { titleOf } from '../../lesson/views/lesson-text.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { NoLesson } from './no-lesson.ts';
 
+/**
+ * A panel with a link to the learner's solution of an exercise, for sharing it or handing it in as
+ * homework.
+ */
 export function SolutionPanel() {
   const context = useLessonTextContext();
   const progress = useProgress();
   const { store } = useShell().app;
   const run = useApp((state) => state.run);
-  // The link must hold still while it is copied, even if the run plays on.
+  // Read the playhead only when the run changes, so that the link stays the same while the user
+  // copies it, even during playback.
   const attempt = useMemo(() => ({ run, playhead: store.getState().playhead }), [store, run]);
   const { lesson, stepIndex, shownSolution, latestJudgement } = progress;
   if (!lesson) return <NoLesson />;

@@ -94,7 +94,14 @@ const AUTOMATIC_RECOVERY_TIME: Row = ['rto', [7800, 8500]];
 
 export const CLAIMS: Claim[] = [
   // About 25 payments are lost: there are 50 a second, and the standby last received the log 0.5 s before the crash.
-  ...claimsFor('site-lost', 'async', 20, ['median', [9, 14]], ['lost', [12, 40]], ['rpo', [350, 550]]),
+  ...claimsFor(
+    'site-lost',
+    'async',
+    20,
+    ['median', [9, 14]],
+    ['lost', [12, 40]],
+    ['rpo', [350, 550]],
+  ),
   // Recovery takes 8 s: 5 s to detect the failure, and 3 s for the standby to take over.
   ...claimsFor('site-lost', 'async', 20, AUTOMATIC_RECOVERY_TIME),
   ...claimsFor('site-lost', 'sync', 20, ['median', [37, 50]], ['lost', 0], AUTOMATIC_RECOVERY_TIME),

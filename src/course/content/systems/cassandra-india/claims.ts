@@ -100,7 +100,8 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   },
 };
 
-const claimBuilder = (variant: string, strategy: string) => claimsOn<typeof READINGS>({ variant, strategy });
+const claimBuilder = (variant: string, strategy: string) =>
+  claimsOn<typeof READINGS>({ variant, strategy });
 
 const CELLS = STRATEGIES.flatMap((level) =>
   PARTITIONS.flatMap((partition, column) =>
@@ -142,5 +143,9 @@ export const CLAIMS = [
   claimBuilder('wallets-delhi-off', 'serial')('serial-cut-south', 'south-in-partition', [0.93, 1]),
   claimBuilder('wallets-delhi-off', 'serial')('serial-cut-double-spends', 'double-spends', 0),
   claimBuilder('wallets-delhi-off', 'local-serial')('local-serial-cut-answered', 'all-answered', 1),
-  claimBuilder('wallets-delhi-off', 'local-serial')('local-serial-cut-lost', 'never-debited', [5000, 8000]),
+  claimBuilder('wallets-delhi-off', 'local-serial')(
+    'local-serial-cut-lost',
+    'never-debited',
+    [5000, 8000],
+  ),
 ];

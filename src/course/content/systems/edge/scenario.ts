@@ -96,7 +96,12 @@ const phone = (id: string, host: string, { service, key }: Focus): ClientSetting
 });
 
 /** Builds a client that sends one kind of request, by default a read, about once a second. */
-function backgroundClient(id: string, host: string, on: Focus, work?: Partial<Workload>): ClientSettings {
+function backgroundClient(
+  id: string,
+  host: string,
+  on: Focus,
+  work?: Partial<Workload>,
+): ClientSettings {
   const { key: _, ...client } = phone(id, host, on);
   const gaps = { start: ms(1500), gapMin: ms(850), gapMax: ms(1150) };
   const reads = { keys: [on.key], readShare: 1, payMin: 1, payMax: 20 };
@@ -184,7 +189,12 @@ export const edge: Scenario = {
     phone('asha-likes', 'ahmedabad', LIKES),
     phone('ravi-likes', 'lucknow', LIKES),
     ...CUSTOMERS,
-    backgroundClient('shop', 'hyderabad-1', PAGE, { readShare: 0, blind: true, payMin: 400, payMax: 600 }),
+    backgroundClient('shop', 'hyderabad-1', PAGE, {
+      readShare: 0,
+      blind: true,
+      payMin: 400,
+      payMax: 600,
+    }),
   ],
   cuts: [EDGE_OFF, REGION_OFF, CLOUD_OFF],
   timeline: [],

@@ -126,11 +126,20 @@ export const CLAIMS = [
   // and 17.1 blocks, so the shorter one averages about 12.
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
-  claimBuilder('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),
+  claimBuilder('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], {
+    mean: [0.002, 0.02],
+  }),
   claimBuilder('chain', 'joined')('chain-joined-undone', 'undone', 0),
-  claimBuilder('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], { mean: [0.97, 1] }),
+  claimBuilder('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], {
+    mean: [0.97, 1],
+  }),
 
   claimBuilder('votes', 'byzantine')('byzantine-stops', 'answered', 0, AFTER_PAYMENTS),
   // At most 37 double spends: only 37 wallets are used from both Delhi and Bengaluru.
-  claimBuilder('votes', 'byzantine-majority')('byzantine-wins', 'double-spends', [1, 37], AFTER_PAYMENTS),
+  claimBuilder('votes', 'byzantine-majority')(
+    'byzantine-wins',
+    'double-spends',
+    [1, 37],
+    AFTER_PAYMENTS,
+  ),
 ];

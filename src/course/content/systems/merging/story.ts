@@ -111,7 +111,11 @@ export const STORY: SystemStory = {
     { ...partitionDemo('majority', 'likes', 'likes-refused'), variant: 'burst-cp' },
     partitionDemo('together', 'likes', 'likes-ok'),
     partitionDemo('seats', 'seats', 'seats-oversold'),
-    { ...partitionDemo('shared-out', 'seats', 'buyers-refused'), strategy: 'shared-out', boards: [] },
+    {
+      ...partitionDemo('shared-out', 'seats', 'buyers-refused'),
+      strategy: 'shared-out',
+      boards: [],
+    },
   ],
   endings: [
     { if: [['likes-lost', 'is', 0]], caption: 'end.likes', continues: true },

@@ -81,7 +81,12 @@ const AT = {
   reopened: MOVE + COPY + TRIAL + 2 * SECOND,
 };
 
-const claimsFor = (variant: string, strategy: string, at: keyof typeof AT, ...rows: Row[]): Claim[] =>
+const claimsFor = (
+  variant: string,
+  strategy: string,
+  at: keyof typeof AT,
+  ...rows: Row[]
+): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
       `${variant}-${strategy}-${at}-${reading}`,

@@ -6,7 +6,10 @@ import { whatif } from './scenario.ts';
 import { STORY, STORY_READINGS, WAITS } from './story.ts';
 
 const AP = { path: 'services.main.mode', value: 'ap' };
-const NO_PARTITION = whatif.timeline.map(({ id }) => ({ path: `timeline.${id!}.off`, value: true }));
+const NO_PARTITION = whatif.timeline.map(({ id }) => ({
+  path: `timeline.${id!}.off`,
+  value: true,
+}));
 
 /**
  * Returns a setting that makes `host` the first leader, by starting it with an expired election

@@ -11,7 +11,10 @@ import { DELHI_SATELLITES } from './scenario.ts';
 const today = { strategy: 'today', mode: 'cp' } as const;
 const refused = { measure: 'unanswered', unit: 'count' } as const;
 
-/** The exercise leaves out the storm's first second, since any detour takes a moment to find. */
+/**
+ * The time from which the exercise measures requests. It skips the partition's first second,
+ * because any detour takes a moment to find.
+ */
 const REROUTED = ms(11_000);
 
 export const STORY_READINGS: Readings = {
@@ -49,7 +52,10 @@ export const WAITS: Mechanism = {
 
 const DELHI_UNANSWERED: Condition = ['delhi-unanswered', '>=', 20];
 
-/** Every demo ends 5 s into the storm, so that the rows' counts compare. */
+/**
+ * Builds a demo in which a storm cuts Delhi off. Every demo ends 5 s into the partition, so that
+ * their counts can be compared.
+ */
 const storm = (id: string, setup: Setup, effect: Condition, caption = `demo.${id}.3`): Demo => ({
   id,
   ...setup,
@@ -120,7 +126,7 @@ export const STORY: SystemStory = {
     ].map((demo): Demo => ({
       ...demo,
       chapter: 'links',
-      // The map shows the other links.
+      // Use the small diagram, to leave room for the map, which shows the alternative links.
       mechanism: { ...WAITS, large: false },
     })),
   ],

@@ -22,8 +22,8 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
   /**
-   * Times the reads so that about half are stale: each comes half a replication interval, plus network delay, after its
-   * write.
+   * A variant in which about half of the reads are stale. Each read follows its write by half a
+   * replication interval, plus the network delay.
    */
   'half-batch': {
     settings: [
@@ -94,7 +94,7 @@ export const READINGS = {
   agreed: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
 } satisfies Readings;
 
-const on = (variant: string, strategy: string, at?: Claim['at']) => {
+const claimBuilder = (variant: string, strategy: string, at?: Claim['at']) => {
   const claim = claimsOn<typeof READINGS>({ variant, strategy });
   return (reading: keyof typeof READINGS, range: number | Range, mean?: Range) =>
     claim(`${variant}-${strategy}-${reading}`, reading, range, {
@@ -102,11 +102,11 @@ const on = (variant: string, strategy: string, at?: Claim['at']) => {
       ...(mean && { mean }),
     });
 };
-const eventual = on('calm', 'eventual');
-const session = on('calm', 'session');
-const half = on('half-batch', 'eventual');
-const mumbaiOff = on('mumbai-off', 'session', HEAL);
-const routesStay = on('routes-stay', 'session');
+const eventual = claimBuilder('calm', 'eventual');
+const session = claimBuilder('calm', 'session');
+const half = claimBuilder('half-batch', 'eventual');
+const mumbaiOff = claimBuilder('mumbai-off', 'session', HEAL);
+const routesStay = claimBuilder('routes-stay', 'session');
 
 // The system's expected results. An entry with two ranges gives one for a single run and one for the mean of all
 // runs.
@@ -131,9 +131,9 @@ export const CLAIMS = [
   mumbaiOff('cut-away', 0),
   mumbaiOff('missing', 0),
   ...['eventual', 'session', 'majority'].map((strategy) =>
-    on('october-2021', strategy, HEAL)('cut-answered', 0),
+    claimBuilder('october-2021', strategy, HEAL)('cut-answered', 0),
   ),
-  on('routes-stay', 'majority', HEAL)('cut-answered', 0),
+  claimBuilder('routes-stay', 'majority', HEAL)('cut-answered', 0),
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),

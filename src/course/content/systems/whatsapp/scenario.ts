@@ -36,7 +36,7 @@ function distance(a: string, b: string): keyof typeof BATCH {
 
 const othersOf = (home: string): string[] => REGIONS.filter((region) => region !== home);
 const PEOPLE = 12;
-/** The keys of a region. Each holds one user's post count. */
+/** Returns the keys whose home is the given region. Each key holds one user's post count. */
 const keysOf = (home: string): string[] =>
   Array.from({ length: PEOPLE }, (_, i) => `posts-${REGIONS.indexOf(home) * PEOPLE + i + 1}`);
 
@@ -72,6 +72,10 @@ const logOf = (home: string): ServiceSettings => ({
 const onAll = (field: string, value: Setting['value']): Setting[] =>
   REGIONS.map((home) => ({ path: `services.posts-${home}.${field}`, value }));
 
+/**
+ * Settings that make an isolated replica refuse all requests, like a server that withdraws its
+ * network routes.
+ */
 export const WITHDRAW = onAll('policy.off', false);
 
 const client = (id: string, host: string, home: string): ClientSettings => ({

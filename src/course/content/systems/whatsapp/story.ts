@@ -11,7 +11,10 @@ export const STORY_READINGS: Readings = {
   'asha-slowest': { measure: 'latency', percentile: 100, client: 'asha', unit: 'ms' },
 };
 
-/** Only Asha and Ravi are active, so that every count on the page is theirs. */
+/**
+ * Settings that disable the background clients, so that the page's counts cover only the requests
+ * of Asha and Ravi.
+ */
 const QUIET = ['author', 'friends'].map((role) => ({
   path: `clients.${role}-*.workload.start`,
   value: whatsapp.duration,
@@ -22,7 +25,10 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
   'quiet-withdrawn': { settings: [...QUIET, ...WITHDRAW] },
 };
 
-/** The demos end before the first batch goes to distant regions, at 20 s. */
+/**
+ * The time at which the demos start. It is early enough that they end before the first replication
+ * batch is sent to distant regions, at 20 s.
+ */
 const from = ms(3000);
 const wait = ms(1500);
 const { key } = ASHA;

@@ -40,7 +40,10 @@ export const en = {
     'zookeeper-local': 'default',
     'zookeeper-readOnly': 'read-only mode',
   },
-  /** What we chose or did, where the label does not say it. A test holds each against its files. */
+  /**
+   * Notes on how a recording was set up, where its label does not make that clear. A test checks
+   * each note against the recording's files.
+   */
   notes: {
     etcd: 'Pre-vote is on, as it is by default from etcd 3.5.',
     cassandra: 'Cassandra has no leader.',
@@ -65,7 +68,10 @@ export const en = {
   noFailover: 'No recording: nobody is promoted while the primary has the majority.',
   linearizable: 'Linearizable',
   linearizableHere: 'Linearizable this time',
-  /** A violation without any of the three marks. A test holds that a recording has no other kind. */
+  /**
+   * The label for a linearizability violation that is not a lost write, a dirty read or a stale
+   * read. A test checks that every such violation in the recordings is a non-monotonic read.
+   */
   wentBack: 'Non-monotonic read',
   glosses: {
     unpromised: 'but not guaranteed',
@@ -75,7 +81,10 @@ export const en = {
     lost: 'confirmed, then gone',
     other: 'older than an earlier read',
   },
-  /** In place of the gloss, where our workload hides something worse. */
+  /**
+   * Warnings that replace the usual note under a result, for settings that have a worse anomaly
+   * than our workload can reveal.
+   */
   caveats: { 'cassandra-one': 'and overwrites can be lost' },
   elsewhere: (p: Elsewhere) => `leader in ${p.side}: ${p.finding}`,
   workload: 'Clients add numbers to a set, and read it.',

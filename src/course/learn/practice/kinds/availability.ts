@@ -1,4 +1,8 @@
-/** Who is answered, and how soon. Each kind draws the case first, so that no answer is the usual one. */
+/**
+ * Generates practice questions about availability and latency. Each generator first picks the
+ * intended answer at random, and then a situation that produces it, so that no answer is right more
+ * often than the others.
+ */
 import { shuffled } from '../question.ts';
 import type { Draw, Option } from '../question.ts';
 import { HOSTS, MAJORITY, PEOPLE, drawLayout, isSplit, isWhole, sideOf, sizeOf } from '../scene.ts';
@@ -16,14 +20,15 @@ import {
   whoOptions,
 } from './parts.ts';
 
+/** Generates a question on whose payment succeeds during a partition under CP. */
 export const majority: Draw = (random) => {
   const { initial, firstAmount, secondAmount } = drawWallet(random);
   const hasMajority = PEOPLE.map(() => random.chance(50));
   const layout = drawLayout(
     random,
-    (one) =>
-      !isWhole(one) &&
-      PEOPLE.every((person, index) => sizeOf(one, person) >= MAJORITY === hasMajority[index]),
+    (candidate) =>
+      !isWhole(candidate) &&
+      PEOPLE.every((person, index) => sizeOf(candidate, person) >= MAJORITY === hasMajority[index]),
   );
   const acts = [pays('asha', firstAmount), pays('ravi', secondAmount)];
   return {
@@ -37,17 +42,23 @@ export const majority: Draw = (random) => {
   };
 };
 
+/**
+ * Generates a question on whether a read and a payment succeed during a partition, given R and W.
+ */
 export const quorum: Draw = (random) => {
   const { first: reader, second: payer, initial, firstAmount } = drawWallet(random);
   const canRead = random.chance(50);
   const canPay = random.chance(50);
-  const settingsFor = (one: Layout) =>
+  const settingsFor = (candidate: Layout) =>
     QUORUMS.filter(
       ({ read, write }) =>
-        sizeOf(one, reader) >= read === canRead &&
-        sizeOf(one, payer) >= Math.max(read, write) === canPay,
+        sizeOf(candidate, reader) >= read === canRead &&
+        sizeOf(candidate, payer) >= Math.max(read, write) === canPay,
     );
-  const layout = drawLayout(random, (one) => isSplit(one) && settingsFor(one).length > 0);
+  const layout = drawLayout(
+    random,
+    (candidate) => isSplit(candidate) && settingsFor(candidate).length > 0,
+  );
   const setting = random.oneOf(settingsFor(layout));
   const acts = [reads(reader), pays(payer, firstAmount)];
   return {
@@ -71,11 +82,14 @@ export const quorum: Draw = (random) => {
   };
 };
 
+/** Generates a question on whether a payment succeeds under CP after some replicas have crashed. */
 export const crash: Draw = (random) => {
   const { first: payer, initial, firstAmount } = drawWallet(random);
   const isCut = random.chance(50);
-  const layout = drawLayout(random, (one) =>
-    isCut ? one.sides.length === 2 && sizeOf(one, payer) === MAJORITY + 1 : isWhole(one),
+  const layout = drawLayout(random, (candidate) =>
+    isCut
+      ? candidate.sides.length === 2 && sizeOf(candidate, payer) === MAJORITY + 1
+      : isWhole(candidate),
   );
   const side = sideOf(layout, payer);
   const running = MAJORITY - random.integerBelow(2);
@@ -100,9 +114,10 @@ export const crash: Draw = (random) => {
   };
 };
 
-/** No message reaches another replica and comes back in less. */
+/** A lower bound, in ms, for a round trip between two replicas. */
 const ROUND_TRIP_MS = 30;
 
+/** Generates a question on whose payment is confirmed sooner when there is no partition. */
 export const latency: Draw = (random) => {
   const { first, second, initial, firstAmount, secondAmount } = drawWallet(random);
   const layout = drawLayout(random, isWhole);

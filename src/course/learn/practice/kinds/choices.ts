@@ -1,21 +1,33 @@
-/** The learner chooses a setting. Every option has its own run, and the right one meets the stated requirement. */
+/**
+ * Generates practice questions in which the learner chooses a setting. Each option has its own
+ * simulated run, and the right option is the one whose run meets the stated requirement.
+ */
 import type { Condition } from '../../../../engine/internal.ts';
 import type { Draw } from '../question.ts';
 import { HOSTS, MAJORITY, PEOPLE, drawLayout, isSplit, sizeOf } from '../scene.ts';
 import type { Scene } from '../scene.ts';
 import { AP, CP, QUORUMS, confirmed, drawWallet, pays, reads } from './parts.ts';
 
+/**
+ * Generates a question that asks for an R and W with which, during a partition, a payment succeeds
+ * and no read is stale.
+ */
 export const survive: Draw = (random) => {
   const { first: payer, second: reader, initial, firstAmount } = drawWallet(random);
-  const layout = drawLayout(random, (one) => isSplit(one) && sizeOf(one, payer) >= MAJORITY);
+  const layout = drawLayout(
+    random,
+    (candidate) => isSplit(candidate) && sizeOf(candidate, payer) >= MAJORITY,
+  );
   const size = sizeOf(layout, payer);
   const rest = sizeOf(layout, reader);
   const acts = [pays(payer, firstAmount), reads(reader)];
   const payable = QUORUMS.filter((quorum) => Math.max(quorum.read, quorum.write) <= size);
-  // One of each. The safe one also has R + W > N, so that the lesson's rule picks it too.
+  // Offer three settings: a safe setting, a setting that allows a stale read, and a setting that
+  // refuses the payment. The safe setting also has R + W > N, so that the rule from the lesson
+  // identifies it.
   const settings = [
-    payable.filter((one) => one.read > rest && one.read + one.write > HOSTS.length),
-    payable.filter((one) => one.read <= rest),
+    payable.filter((quorum) => quorum.read > rest && quorum.read + quorum.write > HOSTS.length),
+    payable.filter((quorum) => quorum.read <= rest),
     QUORUMS.filter((quorum) => !payable.includes(quorum)),
   ].map((group) => random.oneOf(group));
   return {
@@ -77,7 +89,11 @@ const PRODUCTS: readonly Product[] = [
   { id: 'metro', goal: ALL_SERVED, initial: 200, acts: [pays('asha', 20), pays('ravi', 30)] },
 ];
 
-/** Once its answer is known, a product is no question. So the learner predicts what the right mode does. */
+/**
+ * The kind of question and the mode to ask about after a wrong answer, for each product. Repeating
+ * the question would be pointless once its answer is known, so the learner instead predicts what
+ * the right mode does.
+ */
 const SECOND_TRIES = {
   wallet: ['repair', 'cp'],
   seats: ['majority', 'cp'],
@@ -85,6 +101,7 @@ const SECOND_TRIES = {
   metro: ['repair', 'ap'],
 } as const;
 
+/** Generates a question on whether CP or AP suits a product, such as a wallet or a seat booking. */
 export const product: Draw = (random) => {
   const { id, goal, ...rest } = random.oneOf(PRODUCTS);
   const layout = drawLayout(random, isSplit);
@@ -96,7 +113,8 @@ export const product: Draw = (random) => {
       id: setting.mode,
       label: () => setting.mode.toUpperCase(),
       gloss: ({ text }) => text.modes[setting.mode],
-      // A fare is lost only when the two sides meet again.
+      // Heal the partition in the metro's AP run, because a fare is lost only when the two sides
+      // merge.
       scene: { ...rest, setting, layout, repairs: id === 'metro' && setting === AP },
       if: goal,
     })),

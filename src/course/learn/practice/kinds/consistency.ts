@@ -1,29 +1,37 @@
-/** What a read returns, and what two payments do to one balance. */
+/**
+ * Generates practice questions about what a read returns, and about what two payments do to one
+ * balance.
+ */
 import type { Draw } from '../question.ts';
 import { HOSTS, MAJORITY, areTogether, drawLayout, isSplit, isWhole, sizeOf } from '../scene.ts';
 import type { Layout, Setting } from '../scene.ts';
 import { AP, CP, QUORUMS, amountOption, confirmed, drawWallet, pays, reads } from './parts.ts';
 import { quorumOverlap } from '../../../../engine/internal.ts';
 
+/**
+ * Generates a question on what a read returns during a partition, after another client's payment.
+ */
 export const read: Draw = (random) => {
   const { first: payer, second: reader, initial, firstAmount: amount } = drawWallet(random);
-  const hasMajority = (one: Layout) => sizeOf(one, reader) >= MAJORITY;
+  const hasMajority = (candidate: Layout) => sizeOf(candidate, reader) >= MAJORITY;
   const cases: readonly (readonly [Setting, (layout: Layout) => boolean])[] = [
     [AP, isSplit],
     [AP, areTogether],
-    [CP, (one) => isSplit(one) && hasMajority(one)],
-    [CP, (one) => areTogether(one) && hasMajority(one)],
-    [CP, (one) => isSplit(one) && !hasMajority(one)],
-    [CP, (one) => !hasMajority(one)],
+    [CP, (candidate) => isSplit(candidate) && hasMajority(candidate)],
+    [CP, (candidate) => areTogether(candidate) && hasMajority(candidate)],
+    [CP, (candidate) => isSplit(candidate) && !hasMajority(candidate)],
+    [CP, (candidate) => !hasMajority(candidate)],
   ];
   const [setting, fits] = random.oneOf(cases);
-  const layout = drawLayout(random, (one) => one.sides.length === 2 && fits(one));
+  const layout = drawLayout(random, (candidate) => candidate.sides.length === 2 && fits(candidate));
   const scene = { setting, layout, initial, acts: [pays(payer, amount), reads(reader)] };
   const seen = `${reader}.lastRead`;
   return {
     lesson: setting === AP ? 'boards' : 'refuse',
     options: [
-      ...[initial, initial - amount].map((one) => amountOption(scene, one, [[seen, 'is', one]])),
+      ...[initial, initial - amount].map((balance) =>
+        amountOption(scene, balance, [[seen, 'is', balance]]),
+      ),
       {
         id: 'error',
         label: ({ text }) => text.read.error,
@@ -53,18 +61,26 @@ export const read: Draw = (random) => {
   };
 };
 
-/** The run is the worst case: the payment reaches exactly W replicas, and the reader has all the others. */
+/**
+ * Generates a question on whether a read can be stale, given R and W. The simulated run is the
+ * worst case: the payment reaches exactly W replicas, and the reader can reach only the other
+ * replicas.
+ */
 export const overlap: Draw = (random) => {
   const { first: payer, second: reader, initial, firstAmount: amount } = drawWallet(random);
   const overlaps = random.chance(50);
-  // A payment also reads, so with R above W it would reach more than W replicas.
+  // Keep R at most W. A payment also reads, so with a larger R it would need to reach more than W
+  // replicas.
   const setting = random.oneOf(
     QUORUMS.filter(
       ({ read: r, write: w }) =>
         r <= w && w < HOSTS.length && quorumOverlap(r, w, HOSTS.length) > 0 === overlaps,
     ),
   );
-  const layout = drawLayout(random, (one) => isSplit(one) && sizeOf(one, payer) === setting.write);
+  const layout = drawLayout(
+    random,
+    (candidate) => isSplit(candidate) && sizeOf(candidate, payer) === setting.write,
+  );
   const scene = { setting, layout, initial, acts: [pays(payer, amount), reads(reader)] };
   return {
     lesson: 'quorum',
@@ -96,6 +112,9 @@ export const overlap: Draw = (random) => {
   };
 };
 
+/**
+ * Generates a question on how many of two payments succeed, if the balance covers only one of them.
+ */
 export const race: Draw = (random) => {
   const { first, second } = drawWallet(random);
   const initial = 100 * random.between(4, 7);

@@ -1,4 +1,4 @@
-/** What several kinds of question have in common. */
+/** Helpers that several generators of practice questions share. */
 import type { Condition, SeededRandom } from '../../../../engine/internal.ts';
 import { rupees } from '../../../../ui/text/format.ts';
 import { shuffled } from '../question.ts';
@@ -9,6 +9,7 @@ import type { Layout, Person, Scene } from '../scene.ts';
 export const CP = { mode: 'cp' } as const;
 export const AP = { mode: 'ap' } as const;
 
+/** Every combination of R and W for five replicas. */
 export const QUORUMS = [1, 2, 3, 4, 5].flatMap((read, _, all) =>
   all.map((write) => ({ mode: 'tunable' as const, read, write })),
 );
@@ -16,7 +17,7 @@ export const QUORUMS = [1, 2, 3, 4, 5].flatMap((read, _, all) =>
 export const confirmed = (person: Person): Condition => [`${person}.outcome`, 'is', 'ok'];
 export const refused = (person: Person): Condition => [`${person}.outcome`, 'is', 'failed'];
 
-/** Every replica ends with this value. */
+/** Returns the conditions that all replicas end with `value`. */
 export const settlesAt = (value: number): Condition[] => [
   ['agree', 'is', true],
   ['bkc.value', 'is', value],
@@ -25,7 +26,10 @@ export const settlesAt = (value: number): Condition[] => [
 export const pays = (by: Person, amount: number) => ({ kind: 'pay', by, amount }) as const;
 export const reads = (by: Person) => ({ kind: 'read', by }) as const;
 
-/** Who acts first and second, and two different payments that the wallet covers. */
+/**
+ * Randomly picks the order in which the two people act, an initial balance, and two different
+ * payments that the balance covers.
+ */
 export function drawWallet(random: SeededRandom) {
   const [first, second] = shuffled(random, PEOPLE) as [Person, Person];
   const [firstAmount, secondAmount] = shuffled(random, [100, 200, 300]) as [number, number];
@@ -39,7 +43,10 @@ export const amountOption = (scene: Scene, value: number, conditions: Condition[
   if: conditions,
 });
 
-/** Only Asha, only Ravi, both, or neither. */
+/**
+ * Returns the four options for a question on whose request succeeds: only Asha's, only Ravi's,
+ * both, or neither.
+ */
 export function whoOptions(
   labels: 'options' | 'requestOptions',
   scene: Scene,
@@ -59,6 +66,7 @@ export function whoOptions(
   ];
 }
 
+/** Returns a sentence that says how many replicas each person can reach. */
 export const sidesSentence = ({ text, nameOf }: Wording, layout: Layout): string =>
   text.sides[areTogether(layout) ? 'together' : 'apart']({
     first: nameOf('asha'),

@@ -1,4 +1,4 @@
-/** What is left once the cables are repaired. */
+/** Generates practice questions about which writes survive once a partition has healed. */
 import type { Draw, Option, Wording } from '../question.ts';
 import { CLOCK_LEAD_MINUTES, areTogether, drawLayout, isSplit } from '../scene.ts';
 import type { Scene } from '../scene.ts';
@@ -18,10 +18,15 @@ const named = ({ nameOf }: Wording, wallet: Wallet) => ({
   second: nameOf(wallet.second),
 });
 
-/** The sum of both sides' changes is the usual wrong answer under last write wins. */
+/**
+ * The feedback for choosing the sum of both sides' changes, which is the most common wrong answer
+ * under last write wins.
+ */
 const NO_SUM = { mistake: ({ text }: Wording) => text.repair.noSum };
 
-/** The first payer's, the second payer's, or neither. */
+/**
+ * Returns the options for which payment is lost: the first payer's, the second payer's, or neither.
+ */
 function lostPaymentOptions(scene: Scene, wallet: Wallet): Option[] {
   const { first, second, firstAmount, secondAmount, initial } = wallet;
   const lostBy = [first, second].map((person): Option => ({
@@ -39,6 +44,7 @@ function lostPaymentOptions(scene: Scene, wallet: Wallet): Option[] {
   ];
 }
 
+/** Generates a question on which of two payments made during a partition is lost. */
 export const repair: Draw = (random) => {
   const wallet = drawWallet(random);
   const { first, second } = wallet;
@@ -47,7 +53,7 @@ export const repair: Draw = (random) => {
     [AP, areTogether] as const,
     [CP, isSplit] as const,
   ]);
-  const layout = drawLayout(random, (one) => one.sides.length === 2 && fits(one));
+  const layout = drawLayout(random, (candidate) => candidate.sides.length === 2 && fits(candidate));
   const scene = { setting, layout, ...paymentsOf(wallet) };
   return {
     lesson: 'always',
@@ -67,14 +73,15 @@ export const repair: Draw = (random) => {
 };
 
 /**
- * Asks what `repair` asks, but each option is right equally often. In `repair` the first payment is nearly always the
- * lost one, and that kind cannot change, because released links depend on what it draws.
+ * Generates the same question as `repair`, but so that each option is right equally often. In
+ * `repair`, the lost payment is nearly always the first payment. That generator cannot be changed,
+ * because published links depend on the questions that it generates.
  */
 export const lost: Draw = (random) => {
   const wallet = drawWallet(random);
   const situation = random.oneOf(['split', 'fastClock', 'together'] as const);
   const fits = situation === 'together' ? areTogether : isSplit;
-  const layout = drawLayout(random, (one) => one.sides.length === 2 && fits(one));
+  const layout = drawLayout(random, (candidate) => candidate.sides.length === 2 && fits(candidate));
   const hasFastClock = situation === 'fastClock';
   const scene = {
     setting: AP,
@@ -101,6 +108,10 @@ export const lost: Draw = (random) => {
   };
 };
 
+/**
+ * Generates a question on the final balance under last write wins, when one replica's clock is
+ * ahead.
+ */
 export const clock: Draw = (random) => {
   const wallet = drawWallet(random);
   const { first, second, firstAmount, secondAmount, initial } = wallet;
@@ -129,6 +140,9 @@ export const clock: Draw = (random) => {
   };
 };
 
+/**
+ * Generates a question on the final count of likes, with either a CRDT counter or last write wins.
+ */
 export const merge: Draw = (random) => {
   const { first, second, firstAmount, secondAmount } = drawWallet(random);
   const initial = 10 * random.between(2, 8);

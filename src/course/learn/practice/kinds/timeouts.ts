@@ -1,4 +1,4 @@
-/** What became of a payment whose answer never came. */
+/** Generates practice questions about what happened to a payment that timed out. */
 import type { SeededRandom } from '../../../../engine/internal.ts';
 import type { Draw, Option } from '../question.ts';
 import { MAJORITY, drawLayout, sideOf, sizeOf } from '../scene.ts';
@@ -6,18 +6,22 @@ import type { Scene } from '../scene.ts';
 import { CP, drawWallet, pays } from './parts.ts';
 
 const LEADER = 'bkc';
-/** Every other replica is one cable from the leader, and a cable takes about 20 ms. */
+/**
+ * A delay after the request, in µs, at which the payment is still on its way to the leader. Every
+ * other replica is one cable away from the leader, and a cable takes about 20 ms.
+ */
 const ON_THE_CABLE = 10_000;
+/** A delay after the request, in µs, at which the payment has already reached the leader. */
 const AT_THE_LEADER = 40_000;
 
 function drawInterrupted(random: SeededRandom, how: Pick<Scene, 'cutAfter' | 'retryId'>) {
   const { first: payer, initial, firstAmount: amount } = drawWallet(random);
   const layout = drawLayout(
     random,
-    (one) =>
-      one.sides.length === 2 &&
-      sizeOf(one, payer) < MAJORITY &&
-      !sideOf(one, payer).includes(LEADER),
+    (candidate) =>
+      candidate.sides.length === 2 &&
+      sizeOf(candidate, payer) < MAJORITY &&
+      !sideOf(candidate, payer).includes(LEADER),
   );
   const scene = {
     setting: CP,

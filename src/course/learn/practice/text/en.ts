@@ -87,7 +87,7 @@ export const en = {
     overspent: (p: Numbers<'initial' | 'spent'>) =>
       `${rupees(p.spent)} spent out of ${rupees(p.initial)}`,
     soldTwice: 'one seat, sold twice',
-    // A lone R would read as the read quorum.
+    // Ravi's initial is "Ra", because a lone R could be mistaken for the read quorum.
     initials: { asha: 'A', ravi: 'Ra' },
     pending: 'Pending',
   },
@@ -96,7 +96,8 @@ export const en = {
     both: 'Both',
     neither: 'Neither',
   },
-  // In Hindi these agree with “request”, and those above with “payment”.
+  // The same options as above, for questions about requests. They are separate because Hindi
+  // inflects them differently for “request” and “payment”.
   requestOptions: {
     only: (p: Text<'who'>) => `Only ${p.who}’s`,
     both: 'Both',

@@ -16,7 +16,7 @@ export const en = {
       ],
     },
     choice: 'During a partition you can keep C or A, not both.',
-    /** What a talk's summary says of each segment that the talk had. */
+    /** The line that a lecture's summary shows for each segment that the lecture included. */
     seen: {
       pay: ['CP', 'In the partition it refused Asha, and no answer was wrong.'],
       repair: ['AP', 'In the same partition it answered everybody, and lost a payment.'],

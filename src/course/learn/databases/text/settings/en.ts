@@ -20,7 +20,7 @@ export const en = {
     staleAndLost: 'Stale reads, lost writes',
     lostUpdates: 'Lost updates',
   },
-  /** What happens in each model's run. */
+  /** A summary of what happens in the simulated run of each model. */
   stories: {
     majority: 'On our Raft: Ravi pays. Asha is cut off, and can neither read nor pay.',
     lease: 'On our Raft, with leases: Ravi pays. Asha is cut off, and can neither read nor pay.',
@@ -40,7 +40,10 @@ export const en = {
     paxos:
       'On our Paxos: both pay at once, and both payments count. Then Asha is cut off, and refused.',
   },
-  /** Where a setting's recordings contradict its model, with the leader cut off. A test holds each against its file. */
+  /**
+   * Notes for settings whose recording (with the leader cut off) differs from the simulated model.
+   * A test checks each note against the recording's file.
+   */
   unlikeModel: {
     'mongodb-majority':
       'Our model shows a stale read. The real cut-off primary mostly gave dirty reads.',
@@ -51,7 +54,10 @@ export const en = {
     'zookeeper-readOnly':
       'Our model shows a stale read. The real cut-off leader also showed writes that never committed.',
   },
-  /** `model` says what the runs use, and what they leave out. */
+  /**
+   * The texts of each database. `model` explains which protocol our simulation uses for the
+   * database, and what it leaves out.
+   */
   databases: {
     etcd: {
       summary: 'Favours consistency. Serializable reads give it up.',
