@@ -122,16 +122,16 @@ export function Course({ text, textContext }: CourseProps) {
   );
 }
 
-function Chapter(
-  props: CourseProps & {
-    readonly part: Part;
-    readonly number: number;
-    readonly next: CourseItem | undefined;
-    readonly isOpen: boolean;
-    readonly isWeek: boolean;
-    readonly titleOfItem: (item: ChapterItem) => string;
-  },
-) {
+interface ChapterProps extends CourseProps {
+  readonly part: Part;
+  readonly number: number;
+  readonly next: CourseItem | undefined;
+  readonly isOpen: boolean;
+  readonly isWeek: boolean;
+  readonly titleOfItem: (item: ChapterItem) => string;
+}
+
+function Chapter(props: ChapterProps) {
   const { text, textContext, part, number, isWeek } = props;
   const { app } = useShell();
   const { finished } = useLessons();

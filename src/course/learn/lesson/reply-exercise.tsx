@@ -58,10 +58,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     setBegun(next);
     if (positionOf(next) >= 0) grader.tryProofAnswer(positionOf(next));
   };
-  /**
-   * Returns true if the learner has tried this pair of replies and it failed. The resulting mark is
-   * hidden from screen readers, which announce the failure when the pair is chosen.
-   */
+  /** Returns true if the learner has already tried this pair of replies, and the pair failed. */
   const hasFailed = (replies: Partial<ProofReplies>): boolean =>
     progress.triedAnswerIndexes.includes(positionOf(replies)) &&
     !judged[positionOf(replies)]!.worlds.every(isSound);
@@ -73,19 +70,13 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     <fieldset className="lesson-choice">
       <legend>{label}</legend>
       {[...new Set(judged.map(({ answers }) => answers[field]))].map((value) => (
-        <button
+        <ReplyButton
           key={String(value)}
-          type="button"
-          aria-pressed={given[field] === value}
-          onClick={() => give({ [field]: value })}
-        >
-          {text(value)}
-          {hasFailed({ ...given, [field]: value }) && (
-            <span className="lesson-tried" aria-hidden="true">
-              <Tick status="wrong" />
-            </span>
-          )}
-        </button>
+          label={text(value)}
+          isChosen={given[field] === value}
+          hasFailed={hasFailed({ ...given, [field]: value })}
+          onChoose={() => give({ [field]: value })}
+        />
       ))}
     </fieldset>
   );
@@ -128,6 +119,28 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         </div>
       )}
     </div>
+  );
+}
+
+/**
+ * A button for one possible reply. The mark of a failed choice is hidden from screen readers, which
+ * announce the failure when the reply is chosen.
+ */
+function ReplyButton(props: {
+  readonly label: string;
+  readonly isChosen: boolean;
+  readonly hasFailed: boolean;
+  readonly onChoose: () => void;
+}) {
+  return (
+    <button type="button" aria-pressed={props.isChosen} onClick={props.onChoose}>
+      {props.label}
+      {props.hasFailed && (
+        <span className="lesson-tried" aria-hidden="true">
+          <Tick status="wrong" />
+        </span>
+      )}
+    </button>
   );
 }
 
