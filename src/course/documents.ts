@@ -1,13 +1,19 @@
-/** The course's documents that are not the app, although they load the same script. */
+/**
+ * Start-up hooks for two kinds of HTML page that load the app's script but do not show the app: the
+ * standalone essay and an embedded figure.
+ */
 import type { OtherDocument } from '../ui/kit/feature.ts';
 
-/** The essay's own page has no root element, and only wakes its figures. */
+/**
+ * The standalone essay page, which is prerendered and has no `#root` element. Its script only makes
+ * the figures interactive.
+ */
 export const essayDocument: OtherDocument = {
   isOpen: () => document.getElementById('root') === null,
   start: async () => (await import('./essay/page/wake.tsx')).wakeFigures(),
 };
 
-/** A figure in a frame of somebody else's page. */
+/** A page that shows a single figure, for embedding in an iframe on another site. */
 export const figureDocument: OtherDocument = {
   isOpen: () => document.documentElement.dataset['figure'] !== undefined,
   start: async () =>

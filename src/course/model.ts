@@ -1,4 +1,7 @@
-/** What the course offers to its own views, to the commands and to other products. None of it needs React. */
+/**
+ * The public interface of the course's model, for the course's views, the command line and the
+ * other parts of the app. Nothing here depends on React.
+ */
 export type { DialRequest, DialResult } from './model/dial/measure.ts';
 export { judgeAttempt } from './model/lesson/attempt.ts';
 export type { ProofReplies } from './model/lesson/cap-proof.ts';

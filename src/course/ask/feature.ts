@@ -13,7 +13,9 @@ export const feature: Feature = {
     },
   ],
   onStart({ app: { store } }) {
-    // The entries take longest, so their code is fetched beside the page's own. The page reports a failure.
+    // The search entries are the slowest part to load, so download them in parallel with the search
+    // page's code. Errors are ignored here, because the search page loads the entries again and
+    // reports a failure itself.
     const fetchEntries = (): void => {
       const { language } = store.getState();
       for (const { loadSearchEntries } of installedFeatures())

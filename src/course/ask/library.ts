@@ -1,4 +1,10 @@
-/** Collects the features' entries, language by language, into one index. */
+/**
+ * Builds the search index from the entries that the installed features offer.
+ *
+ * All languages share one index, but each language is downloaded and indexed separately, on demand.
+ * Indexing runs on the main thread in short tasks, and the index can be searched while it is still
+ * growing.
+ */
 import { createStore } from 'zustand/vanilla';
 import { LANGUAGE_CHOICES } from '../../ui/text/load.ts';
 import type { Language } from '../../ui/text/load.ts';
@@ -20,17 +26,23 @@ const pageEntries = (language: Language): SearchEntry[] =>
       open: ({ app }) => app.actions.openPanel(id),
     }));
 
-/** Indexing yields after this long, so that typing stays smooth. */
+/** Indexing yields to the event loop after this long, so that typing stays smooth. */
 const TASK_MS = 30;
 
 class Library {
   readonly index = new SearchIndex();
-  /** Changes whenever the index has grown, and with it the results. `languages` counts those that are complete. */
+  /**
+   * A store that notifies its subscribers whenever the index has grown, so that they can search
+   * again. `languages` is the number of languages that are fully indexed.
+   */
   readonly progress = createStore(() => ({ languages: 0 }));
   private readonly indexed = new Map<Language, Map<string, SearchEntry>>();
   private readonly loads = new Map<Language, Promise<Entries>>();
 
-  /** A failed load is tried again by the next call. */
+  /**
+   * Downloads and indexes the entries of a language, once. If that fails, the next call tries
+   * again.
+   */
   load(language: Language): Promise<Entries> {
     const load = this.loads.get(language) ?? this.add(language);
     this.loads.set(language, load);
@@ -38,17 +50,24 @@ class Library {
     return load;
   }
 
-  /** An offline copy has only one language. The concepts' words then stand in for the others. */
+  /**
+   * Loads all languages, and ignores those that fail. When the user is offline, only one language
+   * is cached, so words of the other languages match only through the synonyms in
+   * match/concepts.ts.
+   */
   async loadAll(): Promise<void> {
     await Promise.allSettled(LANGUAGE_CHOICES.map(({ id }) => this.load(id)));
   }
 
-  /** The entries that are in the index so far. */
+  /** Returns the entries of a language that have been indexed so far, by key. */
   entriesIn(language: Language): Map<string, SearchEntry> {
     return this.indexed.get(language) ?? this.indexed.set(language, new Map()).get(language)!;
   }
 
-  /** Each feature's entries are indexed as they arrive, so the first results do not wait for the largest download. */
+  /**
+   * Indexes one language. Each feature's entries are added as soon as they arrive, so the first
+   * results do not wait for the largest download.
+   */
   private async add(language: Language): Promise<Entries> {
     const entries = this.entriesIn(language);
     const wordings = loadWordings(language);
@@ -71,7 +90,8 @@ class Library {
         index(loadSearchEntries?.(language) ?? []),
       ),
     );
-    // Pages come last, since a feature may have its own entry for one.
+    // Index the generic entries for pages last, so that a feature's own entry for the same page
+    // takes precedence.
     await index(pageEntries(language));
     this.progress.setState(({ languages }) => ({ languages: languages + 1 }));
     return entries;

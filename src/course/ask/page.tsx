@@ -1,4 +1,7 @@
-/** The search. Its words are kept in the address, as `?ask=WORDS`, so that Back returns to the results. */
+/**
+ * The search page. The query is kept in the URL, as `?ask=WORDS`, so that the browser's Back button
+ * returns to the results.
+ */
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
@@ -60,9 +63,10 @@ function Ask({ text }: { readonly text: AskMessages }) {
     () => (progress && query.trim() !== '' ? library.index.search(query) : null),
     [query, progress],
   );
-  // The other languages cost data, so they wait until there is something to look for.
+  // To save bandwidth, download the other languages only once the user has typed something.
   const isSearching = isLoaded && query !== '';
-  // Until they are indexed the order may change, and the status says so.
+  // Until all languages are indexed the order of results may change, so the status line shows
+  // "Loading".
   const [isSettled, setSettled] = useState(languageCount === LANGUAGE_CHOICES.length);
   useEffect(() => {
     if (isSearching) void library.loadAll().then(() => setSettled(true));
@@ -76,7 +80,8 @@ function Ask({ text }: { readonly text: AskMessages }) {
     const stops = [field.current!, ...(list.current?.querySelectorAll('button') ?? [])];
     const at = stops.findIndex((stop) => stop === event.target);
     const stride = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    // An input method uses these keys to choose among its candidates.
+    // Leave the keys to an input method editor (IME) while it is composing, since it uses them to
+    // choose among its candidates.
     if (event.nativeEvent.isComposing) return;
     if (stride) stops[at + stride]?.focus();
     else if (event.key === 'Escape' && query === '') app.actions.openPanel(null);
@@ -137,7 +142,8 @@ function Ask({ text }: { readonly text: AskMessages }) {
           text={text}
           onChoose={(topic) => {
             setQuery(topic);
-            // Not the field, which would bring up a phone's keyboard over the results.
+            // Focus the page rather than the search field, which would open a phone's keyboard over
+            // the results.
             field.current?.closest('main')?.focus();
           }}
         />

@@ -3,10 +3,10 @@ import { useShell } from '../../ui/kit/context.ts';
 import { panelTitle } from '../../ui/kit/registry.ts';
 import type { AskMessages } from './text/en.ts';
 
-/** Pages that answer a whole kind of question. */
+/** The ids of the reference pages that are offered before the suggested topics. */
 const PAGES = ['databases', 'interview', 'glossary'];
 
-/** What there is to ask about. A topic is searched by its own words. */
+/** Lists suggested topics as buttons. Choosing a topic searches for its label. */
 export function Topics(props: {
   readonly text: AskMessages;
   readonly onChoose: (topic: string) => void;

@@ -3,10 +3,16 @@ import { placeOn, setPlaceOn } from '../../app/state/page-place.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { LONGEST_QUERY } from './match/search-index.ts';
 
-/** Safari throws once the address is rewritten more than 100 times in ten seconds. */
+/**
+ * The debounce delay for writing the query to the URL. Safari throws if the URL is replaced more
+ * than 100 times in ten seconds.
+ */
 const ADDRESS_DELAY_MS = 300;
 
-/** The typed words, which the address follows. Call `keepQuery` before leaving, so that Back finds them. */
+/**
+ * Holds the search query, and mirrors it in the URL after a short delay. Call `keepQuery` before
+ * navigating away to update the URL at once, so that the Back button restores the query.
+ */
 export function useQuery() {
   const { store } = useShell().app;
   const [query, setQuery] = useState(() => placeOn('ask').slice(0, LONGEST_QUERY));

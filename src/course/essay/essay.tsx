@@ -1,4 +1,6 @@
-/** The essay's body, for its own page and for the app. */
+/**
+ * The body of the essay on the CAP theorem. Both the standalone essay page and the app render it.
+ */
 import { Fragment, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { essayFigures, systemFragment } from '../figure/run/essay-runs.ts';
@@ -23,7 +25,7 @@ type SectionId = keyof EssayText['sections'];
 
 interface EssayProps {
   readonly text: EssayText;
-  /** The app's address. */
+  /** The base URL of the app, for the links that lead into it. */
   readonly siteUrl: string;
   readonly Heading: 'h2' | 'h3';
   readonly renderFigure: (figure: EssayFigure, id: SectionId) => ReactNode;

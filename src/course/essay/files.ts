@@ -1,6 +1,8 @@
 import type { Language } from '../../ui/text/load.ts';
 
-/** The essay's own pages, in the site's folder cap/. */
+/**
+ * The file name of the standalone essay page in each language, relative to the site's cap/ folder.
+ */
 export const ESSAY_PAGES: Readonly<Record<Language, string>> = {
   en: '',
   'hi-Latn': 'hinglish.html',

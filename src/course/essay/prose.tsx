@@ -1,4 +1,4 @@
-/** Draws the markup that text/en.ts describes. */
+/** Renders the essay's paragraphs, whose lightweight markup is described in text/en.ts. */
 import { Fragment } from 'react';
 import type { ReactNode } from 'react';
 import { linkTerms } from '../../ui/kit/terms.tsx';
@@ -9,12 +9,15 @@ const PARAGRAPH = /^(?:([CAP]): |(> ))?(.*)$/;
 export const plainText = (paragraph: string): string =>
   PARAGRAPH.exec(paragraph)![3]!.replaceAll(/\*\*|\{\w+\||\}|\[|\]\([^)]+\)/g, '');
 
-/** Keeps a number with its unit, and a formula in one piece. */
-const unbroken = (text: string): string =>
+/**
+ * Inserts non-breaking spaces, so that a line does not wrap between a number and "ms", or inside "R
+ * + W > N".
+ */
+const withNonBreakingSpaces = (text: string): string =>
   text.replaceAll(/(\d) ms|R \+ W > N/g, (whole) => whole.replaceAll(' ', '\u00a0'));
 
-function inline(text: string): ReactNode[] {
-  return unbroken(text)
+function renderInlineMarkup(text: string): ReactNode[] {
+  return withNonBreakingSpaces(text)
     .split(MARKUP)
     .map((part, index) => {
       if (index % 2 === 0) return <Fragment key={index}>{part}</Fragment>;
@@ -37,7 +40,10 @@ function inline(text: string): ReactNode[] {
     });
 }
 
-/** In the app, where there is a glossary, its terms are links. */
+/**
+ * Renders paragraphs of the essay. Inside the app, technical terms also become links to the
+ * glossary.
+ */
 export function Prose({ paragraphs }: { readonly paragraphs: readonly string[] }) {
   return paragraphs.map((paragraph) => {
     const [, letter, quote, text = ''] = PARAGRAPH.exec(paragraph)!;
@@ -46,7 +52,7 @@ export function Prose({ paragraphs }: { readonly paragraphs: readonly string[] }
       <Fragment key={paragraph}>
         {linkTerms(
           <p className={className} data-letter={letter}>
-            {inline(text)}
+            {renderInlineMarkup(text)}
           </p>,
         )}
       </Fragment>

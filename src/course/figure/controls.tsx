@@ -1,4 +1,7 @@
-/** A figure's buttons. None is ever removed or disabled under the keyboard's focus. */
+/**
+ * The buttons below an embedded figure. To preserve the keyboard focus, a button is never removed
+ * while it may be focused, and it uses `aria-disabled` instead of `disabled`.
+ */
 import type { ReactNode } from 'react';
 import type { Mode } from '../../engine/internal.ts';
 import type { FigureControl } from '../../app/routes/figure-address.ts';
@@ -38,7 +41,7 @@ function Button(props: {
 }
 
 export function StepControls({ figure, text }: Props) {
-  // Null once the reader has changed the run.
+  // The index of the current step, or null if the reader has left the lesson by changing the run.
   const position = useApp(({ guided }) => guided?.index ?? null);
   const steps = figure.stepIndexes.length;
   const isLast = position === null || position === steps - 1;
@@ -94,9 +97,9 @@ function Modes({ figure }: Props) {
   return (
     canSwitch && (
       <fieldset aria-label={words.mode.ask}>
-        {modes.map((each) => (
-          <Button key={each} isPressed={each === mode} onPress={() => figure.setMode(each)}>
-            {words.rules[each].technicalName}
+        {modes.map((option) => (
+          <Button key={option} isPressed={option === mode} onPress={() => figure.setMode(option)}>
+            {words.rules[option].technicalName}
           </Button>
         ))}
       </fieldset>
@@ -108,7 +111,10 @@ function Reset({ figure, text }: Props) {
   return <Button onPress={() => figure.reset()}>{text.reset}</Button>;
 }
 
-/** With nothing to repair, it brings back the run that the figure began with. */
+/**
+ * A button that repairs all faults. If there are none, it resets the figure to its initial run
+ * instead.
+ */
 function Repair({ figure, text }: Props) {
   const { app, words } = useShell();
   const canRepair = useApp(() => isBroken([app]));
@@ -124,10 +130,10 @@ function Repair({ figure, text }: Props) {
 function Play({ figure, text }: Props) {
   const { app, words } = useShell();
   const isPlaying = useApp(({ playing }) => playing);
-  const goesOn = !useApp(isAtRest);
+  const canContinue = !useApp(isAtRest);
   return (
     <Button onPress={() => (isPlaying ? app.actions.play(false) : figure.play())}>
-      {isPlaying ? words.bar.pause : goesOn ? words.bar.play : text.replay}
+      {isPlaying ? words.bar.pause : canContinue ? words.bar.play : text.replay}
     </Button>
   );
 }

@@ -1,4 +1,11 @@
-/** A run or lesson, small enough for a paragraph: a picture, one sentence, a few controls and two verdicts. */
+/**
+ * A figure shows a simulated run or a lesson at a size that fits between two paragraphs, in the
+ * essay or embedded in another site. It has a picture, a one-sentence caption, a few controls, and
+ * verdicts on consistency and availability.
+ *
+ * `Figure` parses and validates the figure's address. Each figure then runs its own instance of the
+ * app's store (`FigureRun`), and provides it to the app's ordinary components.
+ */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -34,7 +41,7 @@ import { Verdicts } from './verdicts.tsx';
 import { ANNOUNCED, SILENT } from '../../ui/kit/announced.ts';
 import './figure.css';
 
-/** What all figures of a document have in common. */
+/** The texts and services that all figures in a document share. */
 export interface FigureHost extends DialHost {
   readonly language: Language;
   readonly ports: FigurePorts;
@@ -51,7 +58,7 @@ export async function loadFigureHost(
 
 interface FigureProps {
   readonly host: FigureHost;
-  /** The query and fragment, as in `?figure=map#1.…`. */
+  /** The URL query and fragment that define the figure, as in `?figure=map#1.…`. */
   readonly address: string;
 }
 
@@ -118,8 +125,8 @@ function Running({ host, options, content }: RunningProps) {
   );
 }
 
-/** Null until the run and the words for it have arrived. */
-function useLine(figure: FigureRun, text: FigureMessages, stepIndex: number): string | null {
+/** Returns the figure's caption, or null until both the run and its texts have loaded. */
+function useCaption(figure: FigureRun, text: FigureMessages, stepIndex: number): string | null {
   const { words, language, system, isTextLoading } = useShell();
   const learn = useLazy(figure.lesson && textLoaderOf(figure.lesson));
   const result = useStore(figure.results, ({ steps }) => steps[stepIndex]);
@@ -149,20 +156,21 @@ function Content(props: {
   const { text } = host;
   const { actions } = figure.app;
   const hasCrashed = useApp(
-    ({ fatalError, notice }) => fatalError !== null || FAILURES.includes(notice?.key),
+    ({ fatalError, notice }) => fatalError !== null || FAILURE_NOTICES.includes(notice?.key),
   );
-  const stranger = useApp(({ scenario }) =>
+  const unknownClientControl = useApp(({ scenario }) =>
     options.controls.find(
       (control) => 'client' in control && !scenario.clients.some(({ id }) => id === control.client),
     ),
   );
   const isBusy = useApp(hasTraffic);
   const position = useApp(({ guided }) => guided?.index);
-  // The picture stays when the reader leaves the script.
+  // Remember the last lesson step, so that the figure keeps the same kind of picture after the
+  // reader changes the run and so leaves the lesson.
   const [stepIndex, setStepIndex] = useState(figure.link.lesson?.step ?? 0);
   const current = figure.stepIndexes[position ?? -1];
   if (current !== undefined && current !== stepIndex) setStepIndex(current);
-  const line = useLine(figure, text, stepIndex);
+  const line = useCaption(figure, text, stepIndex);
   const isDiagram =
     options.view === 'sequence' ||
     (options.view !== 'map' && figure.lesson !== null && showsDiagram(figure.lesson, stepIndex));
@@ -172,10 +180,11 @@ function Content(props: {
   );
   if (hasCrashed) return <Problem open={open}>{text.problems.crashed}</Problem>;
   if (line === null) return null;
-  if (stranger && 'client' in stranger)
-    return <Problem open={open}>{text.problems.unknown({ text: stranger.client })}</Problem>;
+  if (unknownClientControl && 'client' in unknownClientControl)
+    return <Problem open={open}>{text.problems.unknown({ text: unknownClientControl.client })}</Problem>;
   const dial = options.view !== 'map' && figure.lesson && dialAt(figure.lesson, stepIndex);
-  // A diagram states its own verdict, and one verdict cannot speak for two runs.
+  // Leave out the verdicts for a diagram or a dial, which show their own, and for a comparison,
+  // since one verdict cannot describe two runs.
   const hasVerdicts = !isDiagram && !comparesRuns && !dial;
   return (
     <>
@@ -191,7 +200,7 @@ function Content(props: {
           </p>
         </>
       )}
-      {hasVerdicts && isBusy && <TrafficPlace hasTimeLine={figure.lesson === null} />}
+      {hasVerdicts && isBusy && <LazyTrafficMeters hasTimeLine={figure.lesson === null} />}
       <div className="run-figure-foot">
         <div className="run-figure-controls">
           {figure.stepIndexes.length > 0 ? (
@@ -210,8 +219,11 @@ function Content(props: {
 
 const loadTrafficFigures = () => import('./traffic-figures.tsx');
 
-/** Most figures have no traffic, so they do not load the meters. */
-function TrafficPlace({ hasTimeLine }: { readonly hasTimeLine: boolean }) {
+/**
+ * Loads and renders the traffic meters. They are loaded lazily, because most figures have no
+ * background traffic.
+ */
+function LazyTrafficMeters({ hasTimeLine }: { readonly hasTimeLine: boolean }) {
   const loaded = useLazy(loadTrafficFigures);
   return (
     <div className="run-figure-meters">
@@ -220,7 +232,7 @@ function TrafficPlace({ hasTimeLine }: { readonly hasTimeLine: boolean }) {
   );
 }
 
-/** The source that a classic scene follows. */
+/** Credits the paper or book on which the lesson is based, if there is one. */
 function Credit({ lesson }: Pick<FigureRun, 'lesson'>) {
   const { words, language } = useShell();
   const text = useLazy(lesson && textLoaderOf(lesson));
@@ -234,5 +246,8 @@ function Credit({ lesson }: Pick<FigureRun, 'lesson'>) {
   );
 }
 
-/** After these the app shows another run, which a figure must not pass off as its own. */
-const FAILURES: readonly (string | undefined)[] = ['runFailed', 'runFailedFresh', 'notFetched'];
+/**
+ * The notices after which the app falls back to a different run. A figure shows an error instead,
+ * so that the fallback is not mistaken for the embedded run.
+ */
+const FAILURE_NOTICES: readonly (string | undefined)[] = ['runFailed', 'runFailedFresh', 'notFetched'];

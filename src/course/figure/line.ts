@@ -1,4 +1,4 @@
-/** The one sentence under a figure's picture. */
+/** Builds the one-sentence caption below a figure's picture. */
 import type { OperationRecord } from '../../engine/internal.ts';
 import type { LessonStep } from '../../formats/lesson/types.ts';
 import type { StepResult } from '../model.ts';
@@ -22,7 +22,11 @@ import type { FigureMessages } from './text/en.ts';
 export const isPayment = ({ op }: OperationRecord): boolean =>
   op.f === 'update' && op.change.kind === 'pay';
 
-/** The last write that was confirmed before `read` began, if it is a payment and the balance read does not show it. */
+/**
+ * Returns the payment that a stale read missed, or undefined if there is none. This is the last
+ * write confirmed before `read` began, provided that it is a payment and that the read returned a
+ * higher balance than the payment left.
+ */
 export function missedPayment(read: OperationRecord, all: readonly OperationRecord[]) {
   const write = all.findLast(
     ({ op, outcome, finishedIndex }) =>
@@ -34,11 +38,17 @@ export function missedPayment(read: OperationRecord, all: readonly OperationReco
   return write && isPayment(write) && read.seen!.data! > write.data! ? write : undefined;
 }
 
-/** The phones' requests, if they are all that happens to a wallet. */
+/**
+ * Returns the requests that users made by hand. The list is empty if the scenario is not a wallet,
+ * or also has background traffic.
+ */
 export const walletRequests = (state: State): readonly OperationRecord[] =>
   hasTraffic(state) || !isWallet(state.scenario) ? [] : userOperations(state.summary.operations);
 
-/** Null unless the latest event is a read of a wallet or a payment from it. */
+/**
+ * Describes the latest event if it is a read of a wallet or a payment from it. Otherwise returns
+ * null.
+ */
 function requestLine(words: Messages, text: FigureMessages, state: State): string | null {
   const all = walletRequests(state);
   const last = all.at(-1);
@@ -48,9 +58,9 @@ function requestLine(words: Messages, text: FigureMessages, state: State): strin
   if (!last || isSuperseded) return null;
   const nameOf = ({ client }: OperationRecord) =>
     personName(words, state.scenario.clients[client]!.id);
-  const paymentOf = (one: OperationRecord) => ({
-    payer: nameOf(one),
-    amount: rupees(amountAsked(one)),
+  const paymentOf = (payment: OperationRecord) => ({
+    payer: nameOf(payment),
+    amount: rupees(amountAsked(payment)),
   });
   const outcome = last.outcome ?? 'open';
   const slowed = slowedCablesText(words, state.scenario);
@@ -67,7 +77,11 @@ function requestLine(words: Messages, text: FigureMessages, state: State): strin
     : text.reading.ok({ reader, value, wait });
 }
 
-/** The playground's caption suits a fault. A system that has none is introduced in its own words. */
+/**
+ * Returns the caption for a figure that shows a plain run. It describes the latest wallet request
+ * if there is one. Otherwise it is the system's introduction while nothing is broken, or else the
+ * playground's usual caption.
+ */
 export function runLine(
   { words, system }: Pick<ShellContext, 'words' | 'system'>,
   text: FigureMessages,
@@ -77,7 +91,11 @@ export function runLine(
   return requestLine(words, text, state) ?? about ?? captionText(words, state).main;
 }
 
-/** A figure asks no question, so a step that has one ends with the reason for its answer. */
+/**
+ * Returns the caption for a figure that shows a step of a lesson. A figure does not ask the reader
+ * to predict, so a finished step that has a prediction question shows the explanation of the right
+ * answer.
+ */
 export function stepLine(
   context: LessonTextContext,
   { lesson }: FigureRun,

@@ -1,9 +1,13 @@
 import type { FigureMessages } from './text/en.ts';
 
-/** Leads from a figure to its run in the whole app. */
+/** A link that opens a figure's run in the full app, in a new tab. */
 export function OpenLink(props: {
   readonly host: { readonly siteUrl: string; readonly text: FigureMessages };
   readonly fragment: string;
+  /**
+   * Returns the URL fragment of the run with the reader's changes. It is called just before the
+   * link is followed.
+   */
   readonly latest?: () => string;
 }) {
   const { siteUrl, text } = props.host;

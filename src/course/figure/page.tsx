@@ -1,4 +1,6 @@
-/** The page at `?figure`, which is one figure and nothing else. */
+/**
+ * The entry point of the page at `?figure`, which shows a single figure for embedding in an iframe.
+ */
 import { createRoot } from 'react-dom/client';
 import { browserFigurePorts } from './run/browser-ports.ts';
 import { readFigure } from './run/figure-run.ts';
@@ -11,7 +13,7 @@ export async function showFigurePage(container: Element): Promise<void> {
   const { search, hash, href } = location;
   const content = readFigure(hash.slice(1));
   const link = typeof content === 'string' ? null : content.link;
-  // The figure speaks the language of the page that it was put into, if its author said which.
+  // Prefer the language given in the link, so that the figure matches the page that embeds it.
   const language = link?.language ?? preferredLanguage(navigator.languages) ?? 'en';
   const [host] = await Promise.all([
     loadFigureHost(language, browserFigurePorts(), href.replace(/[?#].*$/s, '')),

@@ -1,4 +1,7 @@
-/** A figure's map or mechanism. */
+/**
+ * Chooses and renders the picture of an embedded figure: the map, a lesson step's own drawing, or a
+ * view of the protocol's internals (a "mechanism").
+ */
 import { useCallback, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import type { FigureView } from '../../app/routes/figure-address.ts';
@@ -50,7 +53,11 @@ export function Picture(props: {
   return <LazyMechanism mechanism={own ?? system?.record.mechanism} />;
 }
 
-/** The boards show what a side does. After a repair, its label counts what it lost. */
+/**
+ * Reduces the map label of a partition side to its name, since the replicas' own labels already
+ * show the side's state. After a repair the label stays complete, because it then counts the writes
+ * that the side lost.
+ */
 const nameOnly = (side: ChipModel): ChipModel =>
   side.writesOutcome
     ? side
@@ -87,7 +94,8 @@ function FigureMap({
       role: 'group',
       ...(tags !== '[]' && { highlights: tagLayers(JSON.parse(tags) as TagModel[]) }),
       canDraw: !isLocked,
-      // In a picture that stands still, heartbeats would be unexplained marks.
+      // Hide messages in flight while the figure is paused and no request is pending. Frozen
+      // heartbeats would look like meaningless dots.
       frameSource: () => {
         const state = app.store.getState();
         const isStill = !state.playing && !isRequestOpen(state);

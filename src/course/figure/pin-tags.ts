@@ -1,4 +1,7 @@
-/** What each phone was last told, beside its pin. */
+/**
+ * Builds the tags beside the clients' pins on a figure's map. Each tag shows the reply to that
+ * client's latest request.
+ */
 import type { OperationRecord } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../ui/text/en.ts';
@@ -11,17 +14,17 @@ import type { FigureMessages } from './text/en.ts';
 function tagOf(
   words: Messages,
   { tags }: FigureMessages,
-  one: OperationRecord,
+  operation: OperationRecord,
   all: readonly OperationRecord[],
 ) {
-  const { outcome, op, seen } = one;
-  if (isUnanswered(one)) return { text: unansweredName(words, one), isBad: true };
+  const { outcome, op, seen } = operation;
+  if (isUnanswered(operation)) return { text: unansweredName(words, operation), isBad: true };
   if (outcome === 'declined') return { text: tags.declined, isBad: false };
   if (outcome === null) return null;
-  if (isPayment(one))
-    return { text: tags.paid({ amount: rupees(amountAsked(one)) }), isBad: false };
+  if (isPayment(operation))
+    return { text: tags.paid({ amount: rupees(amountAsked(operation)) }), isBad: false };
   if (op.f !== 'read' || typeof seen?.data !== 'number') return null;
-  const isBad = missedPayment(one, all) !== undefined;
+  const isBad = missedPayment(operation, all) !== undefined;
   return { text: tags[isBad ? 'stale' : 'told']({ amount: rupees(seen.data) }), isBad };
 }
 

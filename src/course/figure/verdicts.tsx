@@ -1,4 +1,7 @@
-/** CAP's two verdicts on a run with only a handful of requests, which are too few for the meters' shares. */
+/**
+ * Shows a figure's verdicts on availability and consistency. It replaces the meters for a run with
+ * only a handful of requests, for which percentages would be meaningless.
+ */
 import { focusOf } from '../../app/run/focus.ts';
 import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { GradeMark } from '../../ui/meters/grade-mark.tsx';
@@ -15,7 +18,8 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
   const outcomes = metrics.wholeRun;
   const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
   const words = useMessages();
-  // The sentence under the picture is about the latest request, so a verdict on an earlier one says when.
+  // If the unanswered request is not the latest, say when it happened, because the caption
+  // describes only the latest request.
   const past = useApp(({ summary: { operations, time } }) => {
     const missed = operations.findLast(isUnanswered);
     return missed && missed !== operations.at(-1)
@@ -23,7 +27,8 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
       : null;
   });
   const grade = outcomeGrade(outcomes);
-  // CAP asks about every working replica, also one that no phone has tried yet.
+  // CAP's availability applies to every working replica, so a replica that would refuse requests
+  // counts even if no client has contacted it yet.
   const isRefusing = useApp(({ summary }) => Object.keys(summary.refusedByHost ?? {}).length > 0);
   const availability: GradedText =
     grade === 'good' && !isRefusing

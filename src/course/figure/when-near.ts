@@ -1,4 +1,7 @@
-/** Calls `then` once `element` is within a screen of the view. Returns a function that cancels it. */
+/**
+ * Calls `then` once, when `element` comes within one viewport height of the visible area of `root`
+ * (by default the window). Returns a function that stops observing.
+ */
 export function whenNear(
   element: Element,
   then: () => void,

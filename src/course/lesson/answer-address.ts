@@ -3,7 +3,10 @@ import { currentLessonPlace } from '../../app/player/guided.ts';
 import { setAddressedQuestion } from '../../app/routes/question-address.ts';
 import type { App } from '../../app/state/app.ts';
 
-/** Keeps an answer's short address in the address bar for as long as its scene plays. */
+/**
+ * Keeps the short URL of a common question in the address bar while the scripted run that answers
+ * the question is playing.
+ */
 export function followAnswers({ store }: App): void {
   let addressed: string | null = null;
   const follow = (): void => {

@@ -1,4 +1,7 @@
-/** Has every position of a dial measured in advance, so that a move only looks its runs up. */
+/**
+ * Computes and caches the tables of dials. A dial is a figure with a slider, and its table holds
+ * the simulated results for every slider position, so that moving the slider is only a lookup.
+ */
 import type { DialId } from '../content/dials/dials.ts';
 import type { DialTable } from '../content/dials/runs.ts';
 import type { OpenTaskWorker } from '../../engine/internal.ts';
@@ -7,7 +10,11 @@ import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
 
 export type DialTables = (id: DialId) => Promise<DialTable>;
 
-/** One worker measures the dials in the order asked, and ends when none is left. A failed dial can be asked again. */
+/**
+ * Returns a function that loads a dial's table. One worker computes the tables in the order
+ * requested, and is stopped when the queue is empty. A failure is not cached, so the table can be
+ * requested again.
+ */
 export function createDialTables(openWorker: OpenTaskWorker = openTaskWorker): DialTables {
   const runner = createTaskRunner({ openWorker, keepAlive: true });
   const tables = new Map<DialId, Promise<DialTable>>();

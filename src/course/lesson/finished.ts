@@ -14,18 +14,25 @@ import { OPENING_MARK, readMark, writeMark } from '../../app/persistence/marks.t
 import { alwaysLesson } from '../content/lessons/modes.ts';
 import { itemOfLesson } from '../content/classics/guided.ts';
 
+/** Returns the storage key which records that the learner has completed a step of a lesson. */
 export const solvedMark = ({ lesson, stepIndex }: LessonStepRef): string =>
   `solved-${lesson.id}-${stepIndex}`;
 
-/** A talk or an answer leaves no marks, and neither does a user's own lesson. */
+/**
+ * Returns whether progress in the lesson is saved. It is not saved during a classroom talk, for the
+ * answer to a common question, or for a user's own lesson.
+ */
 const isRecorded = (lesson: Lesson, talkMinutes: number): boolean =>
   builtInLesson(lesson.id) === lesson && !answerIn(lesson) && talkMinutes === 0;
 
 const asksSomething = ({ bet, exercise }: LessonStep): boolean => (bet ?? exercise) !== undefined;
 
 /**
- * Keeps the learner's place in each lesson, and gives a lesson its tick. The tick needs the lesson's end, an answer to
- * each question, and the learner's own solution to each exercise. A story that asks nothing needs each of its steps.
+ * Saves how far the learner has got in each lesson, and marks lessons as finished.
+ *
+ * A lesson is finished when the learner has reached its end, answered every prediction question,
+ * and solved every exercise without being shown the solution. A lesson with no questions or
+ * exercises is finished when every step has been played.
  */
 export class FinishedLessons {
   private readonly storage: Storage;
@@ -34,7 +41,10 @@ export class FinishedLessons {
     this.storage = storage;
   }
 
-  /** Call when a step is done. An exercise is then only set, so the learner would go on at it. */
+  /**
+   * Records that a step has finished playing. If the step has an exercise, the learner has not
+   * solved it yet, so the lesson resumes at this step rather than the next.
+   */
   recordStep(stop: LessonStepRef, talkMinutes: number): void {
     const { lesson, stepIndex } = stop;
     if (!isRecorded(lesson, talkMinutes)) return;
@@ -44,7 +54,10 @@ export class FinishedLessons {
     else markPlace(this.storage, item, stepIndex + (lesson.steps[stepIndex]!.exercise ? 0 : 1));
   }
 
-  /** Call when the learner has answered the step's question, or done its exercise without being shown how. */
+  /**
+   * Records that the learner has answered the step's question, or solved its exercise without being
+   * shown the solution.
+   */
   recordSolved(stop: LessonStepRef, talkMinutes: number): void {
     if (!isRecorded(stop.lesson, talkMinutes)) return;
     const item = itemOfLesson(stop.lesson);
@@ -54,7 +67,10 @@ export class FinishedLessons {
       markFinished(this.storage, item);
   }
 
-  /** True if the lesson has its tick. Earlier releases gave that for reaching the end, so it may still be unsolved. */
+  /**
+   * Returns whether the lesson is marked as finished. Earlier releases set that mark on reaching
+   * the last step, so a finished lesson may still have unsolved steps.
+   */
   has(lesson: Lesson): boolean {
     return isFinished(this.storage, itemOfLesson(lesson));
   }
@@ -63,7 +79,10 @@ export class FinishedLessons {
     return this.firstUnsolvedStep(lesson) < 0;
   }
 
-  /** Where the course opens a lesson: after its last finished step or, once it has ended, at what was left out. */
+  /**
+   * Returns the index of the step at which to reopen a lesson. This is the step after the last
+   * completed one or, if the learner has already reached the end, the first unsolved step.
+   */
   stepToResume(lesson: Lesson): number {
     const item = itemOfLesson(lesson);
     if (hasEnded(this.storage, item)) return Math.max(0, this.firstUnsolvedStep(lesson));
@@ -71,13 +90,20 @@ export class FinishedLessons {
     return Math.min(place, lesson.steps.length - 1);
   }
 
-  /** Up to its first exercise, the AP lesson shows and asks exactly what the opening did. */
+  /**
+   * Returns the index of the first step that is new to the learner. This is 0, except in the AP
+   * lesson for somebody who has seen the app's opening sequence, which that lesson repeats up to
+   * its first exercise.
+   */
   private firstNewStep(lesson: Lesson): number {
     const isRepeat = lesson === alwaysLesson && readMark(this.storage, OPENING_MARK) !== null;
     return isRepeat ? lesson.steps.findIndex(({ exercise }) => exercise) : 0;
   }
 
-  /** -1 if there is none. */
+  /**
+   * Returns the index of the first step that the learner must still complete, or -1 if there is
+   * none.
+   */
   private firstUnsolvedStep(lesson: Lesson): number {
     const from = this.firstNewStep(lesson);
     const needsEveryStep = !lesson.steps.some(asksSomething);

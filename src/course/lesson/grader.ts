@@ -1,4 +1,12 @@
-/** Has workers grade the open lesson: its captions, its predictions and the learner's attempts at its exercises. */
+/**
+ * Grades the open lesson, using background workers.
+ *
+ * When a lesson opens, one worker simulates all of its steps, which yields the numbers for the
+ * captions and the right answer to each prediction question. Further workers belong to the current
+ * step and are stopped when the step changes. They check the learner's run against the exercise's
+ * goal (see referee.ts), try all settings, or recheck a prediction with other seeds. All results
+ * are published in `store`.
+ */
 import { createStore } from 'zustand/vanilla';
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import { isSound } from '../model.ts';
@@ -17,7 +25,10 @@ import type { LessonStepRef } from './talks.ts';
 export class Grader {
   readonly store = createStore<Grading>(() => CLOSED);
   readonly openWorker: OpenTaskWorker;
-  /** An answer to the proof exercise that came in a link. It is tried as soon as the exercise is graded. */
+  /**
+   * The run from a shared link that represents an answer to the CAP proof exercise. That answer is
+   * played as soon as the step's results are available.
+   */
   answerFromLink: Run | null = null;
   private readonly app: App;
   private readonly onUnplayable: () => void;
@@ -40,7 +51,10 @@ export class Grader {
     this.store.setState({ ...UNTRIED, stepIndex, talkMinutes });
   }
 
-  /** Call once the step has played. */
+  /**
+   * Starts judging the learner's run against the exercise's goal or, if there is no such exercise,
+   * rechecks the step's prediction with other seeds. Call this once the step has finished playing.
+   */
   judgeAttempt(): void {
     const { app, openWorker, store } = this;
     const { exercise } = stepOf(this.state)!;
@@ -58,14 +72,21 @@ export class Grader {
     );
   }
 
-  /** Call before the learner's action is applied. A failed try stays on screen until then, with its reason. */
+  /**
+   * Resets the exercise if the last attempt has failed, or resumes playback if the exercise has
+   * paused it. Call this before applying an action of the learner. Until then, a failed attempt
+   * stays on screen with its explanation.
+   */
   beforeAction(): void {
     const { store } = this.app;
     if (isTryOver(this.state)) this.startNewTry();
     else if (pauseAt(this.state, store.getState())) store.setState({ playing: true });
   }
 
-  /** A try whose payment is still under way has not gone wrong yet, so the hint leaves it. */
+  /**
+   * Resets the exercise before a hint is shown, if the learner has gone wrong. An attempt with a
+   * pending request is left alone, because it has not failed yet.
+   */
   beforeHint(): void {
     const { phones } = this.app.store.getState().summary;
     const isUnderWay = phones.some(({ lastOperation }) => lastOperation?.outcome === null);
@@ -78,7 +99,10 @@ export class Grader {
     this.app.actions.showRun(run, until);
   }
 
-  /** Plays the exercise's solution, or tries every choice if it has none. Returns false if there is nothing new to show. */
+  /**
+   * Plays the exercise's solution or, if it has none, tries every possible choice. Returns false if
+   * there is nothing new to show.
+   */
   showSolution(): boolean {
     const { scenes, stepIndex, stepResults, shownSolution, settingsOutcomes } = this.state;
     const exercise = stepOf(this.state)?.exercise;
@@ -95,7 +119,8 @@ export class Grader {
       this.app.player.playExcerpt({ run: scene.run, at: scene.from }, scene.until);
     } else if (answers) {
       this.store.setState({ triedAnswerIndexes: [...answers.keys()], wasAnswerShown: true });
-      // The lesson has shown the old balance fail. What is left to see is the guess that fails without the payment.
+      // The lesson has already shown that replying with the old balance fails. So play the answer
+      // that fails only in the run without the payment.
       const guess = answers.findIndex(({ worlds }) =>
         worlds.every((world) => isSound(world) === world.pays),
       );
@@ -103,7 +128,8 @@ export class Grader {
     } else if (exercise.settings && !settingsOutcomes) {
       this.store.setState({ wasAnswerShown: true });
       this.tryAllSettings();
-      // A clicker closes the table again. On a phone it would cover the main button.
+      // Open the table of results only in presenter view, where the next click of the remote closes
+      // it again. On a phone it would cover the main button.
       if (this.app.store.getState().isPresenterPaced && !this.app.player.isStepping)
         this.app.actions.openPanel('cells');
     } else return false;
@@ -130,8 +156,8 @@ export class Grader {
     const { worlds } = stepResults[stepIndex]!.desk!.judged[position]!;
     const isMeant =
       pays === undefined
-        ? (one: ProofWorld) => !isSound(one)
-        : (one: ProofWorld) => one.pays === pays;
+        ? (world: ProofWorld) => !isSound(world)
+        : (world: ProofWorld) => world.pays === pays;
     const shownProofRun = worlds.find(isMeant) ?? worlds[0]!;
     this.store.setState({
       triedAnswerIndexes: [...triedAnswerIndexes.filter((index) => index !== position), position],
@@ -143,6 +169,7 @@ export class Grader {
     );
   }
 
+  /** Stops grading and reports that the lesson cannot be played. */
   refuse(refusalReason: UnplayableReason): void {
     this.stopTasks();
     this.store.setState({ refusalReason });
@@ -194,7 +221,7 @@ export class Grader {
     if (lesson.steps[stepIndex]!.bet?.answer !== undefined) return;
     this.stepRunner().start('lessonSeeds', [{ lesson, stepIndex, correctOption }], {
       onResult: (otherSeedResults) => this.store.setState({ otherSeedResults }),
-      // The lesson can go on without this remark.
+      // Ignore errors, because the lesson can continue without the count of seeds.
       onError: () => undefined,
     });
   }

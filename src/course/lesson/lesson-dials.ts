@@ -1,9 +1,12 @@
-/** The steps of built-in lessons in which a dial takes the stage. Lesson files have no field for this. */
+/**
+ * Lists the steps of built-in lessons that show a dial (a figure with a slider) in place of the
+ * map. The list is kept here because the lesson file format has no field for dials.
+ */
 import type { DialId } from '../content/dials/dials.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import { builtInLesson } from './talks.ts';
 
-/** By lesson and caption. */
+/** The dial for each such step, keyed by `lessonId/captionKey`. */
 const STEPS: Readonly<Record<string, DialId>> = {
   'boards/window': 'stale-read',
   'lock/seesNewest': 'overlap',

@@ -1,4 +1,7 @@
-/** Compiles the steps of a lesson or a talk for the player. */
+/**
+ * Converts the steps of a lesson or a classroom talk into the `Step` objects that the app's player
+ * runs.
+ */
 import { DIALS } from '../content/dials/dials.ts';
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import type { Action } from '../../engine/internal.ts';
@@ -17,13 +20,22 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): Le
   talkMinutes,
 });
 
+/**
+ * Returns the view of the protocol's internals that a step shows. A step inherits the view from the
+ * latest earlier step that sets one.
+ */
 export const mechanismAt = ({ steps }: Lesson, stepIndex: number) =>
   steps.findLast((step, index) => step.mechanism !== undefined && index <= stepIndex)?.mechanism;
 
-/** The figures that tell a step's whole story, and so may take the place of a phone's map. */
+/**
+ * The kinds of step figure that explain a step on their own, and so may replace the map on a phone.
+ */
 const DIAGRAMS: readonly (string | undefined)[] = ['tries', 'silence', 'leaders', 'events'];
 
-/** True if the step's view is a dial, the recordings or a diagram of the protocol. The page then leaves out the mode. */
+/**
+ * Returns true if the step shows an interactive figure, recordings of real databases or a protocol
+ * diagram. The page then hides the replication mode.
+ */
 export const showsDiagram = (lesson: Lesson, stepIndex: number): boolean =>
   lesson === RECORDINGS_LESSON ||
   dialAt(lesson, stepIndex) !== undefined ||
@@ -35,13 +47,17 @@ export const isRemark = (step: LessonStep): boolean =>
   !(step.duration || step.restart || step.run || step.bet || step.exercise || step.startsAt);
 
 /** True if this step starts automatically once the learner has done what the previous step asked for. */
-const followsAtOnce = (step: LessonStep): boolean =>
+const startsAutomatically = (step: LessonStep): boolean =>
   step.gate
     ? !(step.restart || step.run || step.bet)
     : isRemark(step) && step.assertions !== undefined;
 
-/** One stroke cannot always cross every cable of a partition, so some of them stand for all. */
-function isAsked(asked: LessonIntervention, action: Action): boolean {
+/**
+ * Returns whether the learner's action is the one that the step asked for. Any subset of the
+ * requested cables is accepted, because a single drag cannot always cross every cable of a
+ * partition.
+ */
+function isRequestedAction(asked: LessonIntervention, action: Action): boolean {
   if (action.kind === 'repair') return asked.kind === 'heal';
   if (action.kind !== asked.kind) return false;
   if ('fibres' in asked && 'fibres' in action)
@@ -51,13 +67,19 @@ function isAsked(asked: LessonIntervention, action: Action): boolean {
   return isAlike({ ...action, after: 0 }, { ...asked, after: 0 });
 }
 
-/** Lets the learner do a step's first action on the map. The step then plays as written, so that its captions hold. */
+/**
+ * Returns the step options that let the learner trigger a step by performing its first action on
+ * the map. The step then plays as scripted, so that its captions stay true.
+ */
 const gateFor = (asked: LessonIntervention): Pick<Step, 'accept' | 'askedCables'> => ({
-  accept: (action) => isAsked(asked, action) || { key: 'locked', parameters: {} },
+  accept: (action) => isRequestedAction(asked, action) || { key: 'locked', parameters: {} },
   ...(asked.kind === 'cut' && { askedCables: asked.fibres }),
 });
 
-/** A scene's run already holds the step's interventions, so the step has no actions of its own. */
+/**
+ * Builds the player's `Step` for one step of a lesson. The result has no actions of its own,
+ * because the run in the step's `Scene` already contains the step's interventions.
+ */
 export function compileLessonStep(
   stop: LessonStepRef,
   { run, from, until, before, part }: Scene,
@@ -74,7 +96,8 @@ export function compileLessonStep(
     restart,
     run: changes,
   } = lesson.steps[index]!;
-  // The result of such a step is on screen as soon as its run has loaded.
+  // A step that only changes the run's settings takes no simulated time, so its result is visible
+  // as soon as the run has loaded.
   const isReplay = changes !== undefined && !restart && !exercise && until === from;
   const id = `${lesson.id}/${index}`;
   const isExercise = exercise !== undefined && !exercise.capProof;
@@ -82,14 +105,15 @@ export function compileLessonStep(
   const following = lesson.steps[index + 1];
   const precedesBet = following?.bet && !following.restart;
   const dial = dialAt(lesson, index);
-  const leadsOn =
+  const advancesAutomatically =
     gate &&
     !bet &&
     !isExercise &&
     next?.lesson === lesson &&
-    // A dial would hide the map before its result was seen.
+    // Do not advance automatically to a dial (an interactive figure), which would hide the map
+    // before the learner has seen this step's result.
     !dialAt(lesson, next.stepIndex) &&
-    followsAtOnce(lesson.steps[next.stepIndex]!);
+    startsAutomatically(lesson.steps[next.stepIndex]!);
   return {
     id,
     lessonPlace: lessonPlaceOf(lesson, index, talkMinutes),
@@ -100,14 +124,16 @@ export function compileLessonStep(
     ...(bet && { prompt: 'answer', question: id }),
     ...(bet && isReplay && before && { promptOver: { run: before.run, at: from } }),
     ...((until > from || isReplay) && { until: { at: until } }),
-    pauseMs: leadsOn ? 0 : Infinity,
+    pauseMs: advancesAutomatically ? 0 : Infinity,
     isVerdict: !exercise && (bet !== undefined || result !== undefined || part === 'say'),
     ...(caption !== undefined && { caption }),
-    // Refusals would give away a coming question about this run. A result's caption may be about them, though.
+    // Hide refused requests, which would give away the answer to the next step's question about
+    // this run. Show them if this step has a result caption, which may refer to them.
     ...(!result && precedesBet && { reveals: ['mode', 'verdict'] }),
-    // A cut-off leader still takes entries into its log, which the map would call refusing.
+    // Hide refused requests beside a diagram too. The diagram shows a partitioned leader appending
+    // to its log, which would seem to contradict a map that says it refuses.
     ...(showsDiagram(lesson, index) && { reveals: ['mode', 'verdict'] }),
-    // An exercise is solved on the map.
+    // Never hide the map during an exercise, because the learner solves it there.
     ...(lesson.map === false && mechanismAt(lesson, index) && !exercise && { hidesMap: true }),
     ...(lesson === RECORDINGS_LESSON && { hidesMap: true }),
     ...(dial && { hidesMap: true, dialStops: DIALS[dial].stops.length }),

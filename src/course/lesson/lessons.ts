@@ -1,4 +1,11 @@
-/** Opens lessons and talks: hands their steps to the player, and has the grader follow. */
+/**
+ * The controller that opens and navigates lessons and classroom talks.
+ *
+ * It compiles the lesson's steps into a script for the app's player, and hooks the `Grader` and the
+ * saved progress into each step. It also adds browser history entries, decides where to go after
+ * the last step, and opens a lesson that arrives in a link. While a scripted step plays, the run on
+ * screen must stay the one that its caption describes.
+ */
 import { isSameRun } from '../../engine/internal.ts';
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
 import { parseLesson } from '../model.ts';
@@ -39,6 +46,10 @@ import { guidedId, itemOfLesson } from '../content/classics/guided.ts';
 import { showOnBoard } from '../../app/state/board.ts';
 import { boardRunAt } from './stories.ts';
 
+/**
+ * Resolves the lesson that a link refers to, which is either the id of a built-in lesson or a whole
+ * lesson to be validated.
+ */
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
   if (typeof source !== 'string') return parseLesson(source);
   const value = builtInLesson(source);
@@ -51,8 +62,12 @@ export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.allowed?.some((free) => free !== 'changeMode') ?? true;
 
-/** A step that the talk leaves out is played alone, so that the talk takes over again at its next step. */
-function stopsAround(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
+/**
+ * Returns the steps to put in the player's script: the whole lesson or talk that contains `stop`. A
+ * step that is not part of the current talk is played alone, so that the talk can resume
+ * afterwards.
+ */
+function scriptStepsFor(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
   const { lesson } = stop;
   if (talkMinutes === 0) return lesson.steps.map((_, stepIndex) => ({ lesson, stepIndex }));
   return indexOfStop(stopsOf(talkMinutes), stop) < 0 ? [stop] : stopsOf(talkMinutes);
@@ -77,18 +92,23 @@ class Lessons {
         this.finished.recordSolved({ lesson, stepIndex }, talkMinutes);
     });
     followAnswers(app);
-    // A link sets its lesson first and then its run, so wait for both.
+    // Defer to a microtask, because opening a link sets the lesson first and the run afterwards,
+    // and both are needed.
     const follow = (): void => queueMicrotask(() => this.openLinkedLesson());
     app.store.subscribe((now, before) => now.guided?.script !== before.guided?.script && follow());
     follow();
   }
 
-  /** Adds a history entry, so that the browser's Back returns to the previous screen. */
+  /**
+   * Opens a lesson at the given step. Adds a history entry, so that the browser's Back button
+   * returns to the previous screen.
+   */
   start(stop: LessonStepRef, talkMinutes = 0): void {
     const { store, actions } = this.app;
     const state = store.getState();
     const isOpen = state.page === null && stop.lesson === this.grader.store.getState().lesson;
-    // A lesson's own sheets lead to its other steps, or to another lesson in its place.
+    // Navigating within the open lesson, from one of its panels, or within a talk counts as a
+    // change of step rather than as a new screen.
     const isStep = isOpen || (state.page === null && (state.panel !== null || talkMinutes > 0));
     if (!inLesson(state)) actions.beginVisit();
     else if (!isStep) actions.pushHistoryEntry();
@@ -97,7 +117,7 @@ class Lessons {
     this.open(stop, talkMinutes);
   }
 
-  /** Opens a lesson or scene of the course where the learner left it. */
+  /** Opens an item of the course at the step where the learner left off. */
   resume(item: CourseItem): void {
     const lesson = builtInLesson(guidedId(item.id)) ?? builtInLesson(item.id)!;
     this.start({ lesson, stepIndex: this.finished.stepToResume(lesson) });
@@ -108,13 +128,19 @@ class Lessons {
     openOrHoldCode(this.app, content, () => this.start({ lesson, stepIndex: 0 }));
   }
 
-  /** Plays a lesson that the user is writing. `onLeave` takes them back to their form. */
+  /**
+   * Plays a lesson that the user is writing. `onLeave` is called afterwards, to return to the
+   * editor.
+   */
   preview(lesson: Lesson, onLeave: () => void): void {
     this.start({ lesson, stepIndex: 0 });
     this.afterPreview = onLeave;
   }
 
-  /** True if the lesson leads on through the course. A presenter's leads to the next lesson, which a clicker can play. */
+  /**
+   * Returns true if the end of the open lesson leads to the next item of the course. In presenter
+   * view it leads to the next lesson instead, which can be played with a presentation remote.
+   */
   isSelfStudy(): boolean {
     const { lesson, talkMinutes } = this.grader.store.getState();
     const { isPresenterPaced, embedded } = this.app.store.getState();
@@ -128,7 +154,8 @@ class Lessons {
     const { store, actions, player } = this.app;
     const { origin, embedded } = store.getState();
     const fallback = this.isSelfStudy() ? 'learn' : null;
-    // An embed has no run of the user's own to return to.
+    // Return to the screen from which the lesson was opened. An embedded app has no run of the
+    // user's own, so it can return only to a page.
     if (!afterPreview && (!embedded || origin?.page)) return returnToOrigin(this.app, fallback);
     actions.pushHistoryEntry();
     player.stop();
@@ -138,8 +165,8 @@ class Lessons {
 
   private open(stop: LessonStepRef, talkMinutes: number, keepRun = false): void {
     if (stop.lesson !== this.grader.store.getState().lesson) this.afterPreview = null;
-    const stops = stopsAround(stop, talkMinutes);
-    const steps = stops.map((each) => this.gradedStep(each, talkMinutes));
+    const stops = scriptStepsFor(stop, talkMinutes);
+    const steps = stops.map((stepRef) => this.gradedStep(stepRef, talkMinutes));
     const isWholeTalk = talkMinutes > 0 && stops.length > 1;
     const end = {
       id: TALK_END,
@@ -192,7 +219,8 @@ class Lessons {
         if (written.speed) actions.setSpeed(written.speed);
         return () => {
           if (written.speed) actions.setSpeed('auto');
-          // The key stays on screen after the lesson, but its window must not.
+          // When the step ends, keep showing its key, but clear the time window that the step set
+          // for the statistics.
           if (shown?.window) actions.setFocus({ service: shown.service, key: shown.key });
         };
       },
@@ -206,13 +234,18 @@ class Lessons {
     };
   }
 
-  /** A press shows the answer to an unsolved exercise, or skips to the end of a solution that is playing. */
+  /**
+   * Handles Next during an exercise, by showing the solution of an unsolved exercise or skipping to
+   * the end of a solution that is playing. Returns true if it handled the click, and false if the
+   * lesson should advance.
+   */
   private continueExercise(): boolean {
     const { playhead, isPresenterPaced } = this.app.store.getState();
     const grading = this.grader.store.getState();
     const end = grading.shownSolution?.until ?? 0;
     if (owesAnswer(grading)) {
-      // The proof's answers may still be on their way from the worker. The press must not pass them by.
+      // Consume the click even if nothing can be shown yet. The worker may still be computing the
+      // answers to the proof exercise, and the lesson must not skip them.
       this.grader.showSolution();
       return true;
     }
@@ -221,7 +254,11 @@ class Lessons {
     return true;
   }
 
-  /** A remark is about what is on screen if it follows the learner's solution, or a step that the talk leaves out. */
+  /**
+   * Returns true if the step `next` should keep the run on screen instead of loading its own. This
+   * applies to a text-only step that follows the learner's own solution, or that is reached by
+   * skipping steps in a talk.
+   */
   private commentsOnRun(next: LessonStepRef): boolean {
     const { lesson, stepIndex, solution } = this.grader.store.getState();
     const written = next.lesson.steps[next.stepIndex]!;
@@ -229,6 +266,7 @@ class Lessons {
     return next.lesson === lesson && isOffScript && isRemark(written) && !written.assertions;
   }
 
+  /** Navigates past the last (`direction` 1) or first (-1) step of the script. */
   private goBeyond(edge: LessonStepRef, talkMinutes: number, direction: 1 | -1): void {
     const { actions, player } = this.app;
     const next = stopBeside(edge, talkMinutes, direction);
@@ -249,7 +287,11 @@ class Lessons {
     else this.leave();
   }
 
-  /** The timeline and side by side stay within reach, and could show something that the caption is not about. */
+  /**
+   * Keeps the screen consistent with the step's caption. The time line and the side-by-side
+   * comparison stay usable during a lesson, so this closes a comparison, restarts the step if the
+   * run was replaced, and stops the playhead at the step's end.
+   */
   private keepToScene(now: ScriptState, before: ScriptState): void {
     const { actions, player } = this.app;
     const { step, stopAt, phase } = now.guided!;
@@ -297,6 +339,7 @@ class Lessons {
   }
 }
 
+/** Returns the lesson controller of an app, creating it on first use. */
 export const lessonsOf = perApp(
   (app, openWorker: OpenTaskWorker = openTaskWorker) => new Lessons(app, openWorker),
 );

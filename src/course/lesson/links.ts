@@ -9,7 +9,10 @@ import { lessonPlaceOf } from './lesson-steps.ts';
 import type { StepAttempt } from './progress.ts';
 import type { LessonStepRef } from './talks.ts';
 
-/** The URL fragment that opens a lesson step or an attempt at its exercise; '' if it would be too long. */
+/**
+ * Returns the URL fragment that opens a lesson step, or the given attempt at its exercise. Returns
+ * '' if the link would be too long.
+ */
 export function fragmentOf(
   { lesson, stepIndex }: LessonStepRef,
   tried: StepAttempt['solution'] = null,

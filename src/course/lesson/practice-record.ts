@@ -1,10 +1,16 @@
-/** Remembers which kinds of practice question were missed. */
+/**
+ * Stores which kinds of practice question the learner has answered wrongly, so that they can be
+ * asked again.
+ */
 import { orNull } from '../../app/my-work/library.ts';
 import type { Storage } from '../../app/state/storage.ts';
 
 const KEY = 'cap-local-practice';
 
-/** By kind, the times of the last wrong and the last right answer, in milliseconds; 0 for never. `topic` is the wrong one's. */
+/**
+ * For each kind of question, the times of the last wrong and the last right answer, in milliseconds
+ * since the epoch (0 for never). `topic` is the topic of the last wrongly answered question.
+ */
 type PracticeRecord = Record<
   string,
   { readonly missedAt: number; readonly solvedAt: number; readonly topic?: string }
@@ -27,7 +33,10 @@ function entriesOf(data: unknown) {
 export const practiceRecordIn = (storage: Storage): PracticeRecord =>
   Object.fromEntries(entriesOf(orNull((): unknown => JSON.parse(storage.getItem(KEY) ?? ''))));
 
-/** Keeps the later of each two times, so that neither another tab nor an old backup undoes an answer. */
+/**
+ * Merges `data` into the stored record. The later timestamp always wins, so that neither another
+ * tab nor an old backup can undo an answer.
+ */
 export function mergePracticeRecord(storage: Storage, data: unknown): void {
   const added = entriesOf(data);
   if (added.length === 0) return;
@@ -51,7 +60,11 @@ export const recordAnswer = (
 
 const dayOf = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
 
-/** A missed kind stays due until it is answered right on a later day: minutes after its explanation, anybody can. */
+/**
+ * Returns the kinds of question that are due for review. A missed kind stays due until it is
+ * answered correctly on a later day, because a right answer minutes after the explanation proves
+ * little.
+ */
 export const dueKinds = (storage: Storage): string[] =>
   Object.entries(practiceRecordIn(storage))
     .filter(([, { missedAt, solvedAt }]) => missedAt > 0 && dayOf(solvedAt) <= dayOf(missedAt))

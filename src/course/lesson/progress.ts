@@ -6,20 +6,31 @@ import type { Lesson, LessonStep, LessonReadings } from '../../formats/lesson/ty
 import type { Scene } from '../../formats/lesson/scenes.ts';
 import type { Guided } from '../../app/player/script.ts';
 
+/**
+ * The reason why a lesson cannot be played: it is invalid (`unfit`), a question is ambiguous
+ * (`bet`), or its simulation failed.
+ */
 export type UnplayableReason =
   | { readonly kind: 'unfit'; readonly problem: Problem }
   /** Error: this lesson step's prediction question does not have exactly one correct option. */
   | { readonly kind: 'bet'; readonly stepIndex: number; readonly result: StepResult }
   | { readonly kind: 'failed' };
 
-/** The learner's progress within one visit to a lesson step. */
+/** The learner's progress on the current lesson step. It is reset whenever a step is entered. */
 export interface StepAttempt {
+  /**
+   * How many runs with other seeds have been tried, and in how many the step's prediction had the
+   * same answer.
+   */
   readonly otherSeedResults: { readonly same: number; readonly runs: number } | null;
   /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
   readonly latestJudgement: {
     readonly readings: LessonReadings;
     readonly conduct: ExerciseConduct;
-    /** True if the learner has acted in this run, or has chosen a mode or a setting, even the first one again. */
+    /**
+     * True if the learner has acted in this run, or has changed a mode or a setting, even if they
+     * then changed it back.
+     */
     readonly isTried: boolean;
   } | null;
   /** The run and time at which the exercise's goal was met. Cleared when that run leaves the screen. */
@@ -28,16 +39,26 @@ export interface StepAttempt {
   readonly settingsOutcomes: readonly SettingsOutcome[] | null;
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly triedAnswerIndexes: readonly number[];
-  /** The CAP proof compares two executions, one with a payment and one without. This is the one on screen. */
+  /**
+   * The execution that is on screen in the CAP proof exercise, which compares one execution with a
+   * payment and one without.
+   */
   readonly shownProofRun: ProofWorld | null;
   /** The lesson's own solution, while it is on screen in place of the learner's run. */
   readonly shownSolution: Scene | null;
-  /** True once the learner has asked for the exercise's answer. This attempt then no longer counts as solved by them. */
+  /**
+   * True once the learner has asked to see the exercise's solution. The step then no longer counts
+   * as solved by the learner.
+   */
   readonly wasAnswerShown: boolean;
 }
 
+/**
+ * The grading state of the open lesson: the simulated results of its steps, and the learner's
+ * progress on the current step.
+ */
 export interface Grading extends StepAttempt {
-  /** Null if no lesson is open or the opened one is invalid. */
+  /** The open lesson, or null if no lesson is open or the opened lesson is invalid. */
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
   readonly stepIndex: number;
@@ -94,11 +115,17 @@ export function isDone(progress: Grading): boolean {
   );
 }
 
-/** A lesson of nothing but one exercise, which is what a teacher's own task is. */
+/**
+ * Returns true if the lesson consists of a single exercise, which is the form of a homework task
+ * set by a teacher.
+ */
 export const isHomework = ({ steps }: Lesson): boolean =>
   steps.length === 1 && steps[0]!.exercise !== undefined && !steps[0]!.exercise.capProof;
 
-/** True while going on would leave an exercise without its answer. Homework never gives one away. */
+/**
+ * Returns true if the step's exercise is unsolved and has a solution that should be shown before
+ * the lesson continues. Always false for homework, whose solution is never revealed.
+ */
 export function owesAnswer(progress: Grading): boolean {
   const { lesson, shownSolution, settingsOutcomes } = progress;
   const exercise = stepOf(progress)?.exercise;
@@ -106,6 +133,9 @@ export function owesAnswer(progress: Grading): boolean {
   return !!(exercise.solution || exercise.capProof || (exercise.settings && !settingsOutcomes));
 }
 
-/** The learner's solution, unless the one on screen is the lesson's. */
+/**
+ * Returns the learner's own solution, or null if there is none or the lesson's model solution is on
+ * screen.
+ */
 export const ownSolution = ({ solution, shownSolution }: StepAttempt): StepAttempt['solution'] =>
   shownSolution ? null : solution;

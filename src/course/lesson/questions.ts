@@ -13,7 +13,10 @@ export async function gradeLessons(
   return new Map(lessons.map((lesson, at) => [lesson, results[at]!]));
 }
 
-/** Measures the named metrics at each of `moments`, on one worker, which resumes its simulation where it can. */
+/**
+ * Measures the named metrics at each of `moments` (a run and a time). A single worker does all of
+ * them, so that it can continue a simulation from one moment to the next.
+ */
 export async function readingsOf(
   openWorker: OpenTaskWorker,
   readingNames: readonly string[],

@@ -18,7 +18,11 @@ interface RefereeOptions {
   readonly onError: () => void;
 }
 
-/** Repeatedly checks the user's run against the exercise's goal, until the returned function is called. */
+/**
+ * Checks the user's run against the exercise's goal whenever the run or the playhead changes, and
+ * reports each result to `onJudged`. Only one check runs at a time, on a worker, and the latest
+ * state is checked when it finishes. Returns a function that stops checking.
+ */
 export function referee({
   app: { store },
   openWorker,
@@ -45,7 +49,8 @@ export function referee({
       [{ readingNames: names, moment, previousMoment: scene.before }],
       {
         onResult: (measured) => {
-          // A verdict on a run that has left the screen could end the try that followed it.
+          // Ignore a result for a run that is no longer shown. Otherwise it could wrongly end the
+          // learner's next attempt.
           if (store.getState().run !== run) return;
           const readings = withoutEarlyAnswer(exercise, run, measured);
           const conduct = conductIn(exercise, scene.run, run);

@@ -1,4 +1,8 @@
-/** Leads from a story, and from a scene or an answer that tells the same, to the whiteboard. */
+/**
+ * Connects lessons to the whiteboard, where the user steps a run by hand. A "story" is a short
+ * lesson that was made from a whiteboard run. Other lessons link to the story that shows the same
+ * situation, if there is one.
+ */
 import { itemOfLesson } from '../content/classics/guided.ts';
 import { STORIES, STORY_OF_ANSWER, STORY_OF_SCENE } from '../content/stories/index.ts';
 import { scenesOf } from '../../formats/lesson/scenes.ts';
@@ -8,13 +12,17 @@ import { hasPanel } from '../../app/state/panels.ts';
 import { answerIn, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 
-/** The board on which "Try it yourself" goes on from this step. A story has one at each step, the others at their last. */
+/**
+ * Returns the whiteboard run that "Try it yourself" opens from this step, or undefined if there is
+ * none. A story has such a run at every step, and other lessons only at their last step.
+ */
 export function boardRunAt({ lesson, stepIndex }: LessonStepRef): Run | undefined {
   if (!hasPanel(WHITEBOARD) || builtInLesson(lesson.id) !== lesson) return undefined;
   if (STORIES.includes(lesson)) return scenesOf(lesson)[stepIndex]!.run;
   if (stepIndex < lesson.steps.length - 1) return undefined;
   const answer = answerIn(lesson);
-  // The scene of a safeguard or a bug leaves its run, in which the user can switch it.
+  // Only answers to questions lead to the whiteboard. After a demonstration of a safeguard or a
+  // bug, the user stays in its run, where they can switch it on and off.
   const id = answer
     ? 'question' in answer.subject && STORY_OF_ANSWER[answer.scene]
     : STORY_OF_SCENE[itemOfLesson(lesson).id];

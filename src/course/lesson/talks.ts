@@ -8,6 +8,7 @@ import { COURSE_SCENES } from '../content/classics/guided.ts';
 import { RECORDINGS_LESSON } from '../content/lessons/recordings.ts';
 import { STORIES } from '../content/stories/index.ts';
 
+/** The lengths of the available talks, in minutes. */
 export const TALKS = [10, 20, 45] as const;
 
 /** The id of the step that closes every talk. */
@@ -21,25 +22,36 @@ export const builtInLesson = (id: string): Lesson | undefined => {
   );
 };
 
-/** Undefined for any lesson but the scene of a question, a safeguard, a bug or a database. */
+/**
+ * Returns the `Answer` that the lesson plays, if the lesson is the built-in demonstration for a
+ * common question, a safeguard, a bug or a database. Otherwise returns undefined.
+ */
 export const answerIn = (lesson: Lesson): Answer | undefined =>
   builtInLesson(lesson.id) === lesson ? answerOf(lesson.id) : undefined;
 
-/** True for an answer or a story, whose last press is "Try it yourself". */
+/**
+ * Returns true if the lesson ends with a "Try it yourself" button, as answers to questions and
+ * whiteboard stories do.
+ */
 export const endsOnTrying = (lesson: Lesson): boolean =>
   answerIn(lesson) !== undefined || STORIES.includes(lesson);
 
 /** The lessons listed for self-study. Excludes the lesson `story`, a copy of the opening for classroom use. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
-/** True for an answer or a story, which the browser's Back leaves at once. */
+/**
+ * Returns true for a built-in lesson that is not one of the main lessons, such as an answer to a
+ * question or a whiteboard story. Its steps add no history entries, so the browser's Back button
+ * leaves it at once.
+ */
 export const isBrief = (lesson: Lesson): boolean =>
   builtInLesson(lesson.id) === lesson && !LESSONS.includes(lesson);
 
 /**
- * The teacher's plan for a talk, one row per segment. `minutes` gives the segment's duration in a talk of 10, 20 and 45
- * minutes (`TALKS`); 0 means that the segment is skipped. A conclusion needs the exercise before it, whose solution
- * the clicker plays.
+ * The teacher's plan for a talk, with one row per segment. `minutes` gives the segment's duration
+ * in a talk of 10, 20 and 45 minutes (`TALKS`), where 0 means that the segment is skipped. If a
+ * segment includes a step that concludes from an exercise, it must include that exercise too. The
+ * presenter plays the exercise's solution with the remote.
  */
 export const SHEET = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
@@ -50,7 +62,8 @@ export const SHEET = [
   { id: 'likes', lesson: 'likes', steps: [0, 1, 2], minutes: [0, 2, 3] },
   { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 3, 4], minutes: [0, 3, 4] },
   { id: 'retry', lesson: 'pending', steps: [5, 6], minutes: [0, 0, 2] },
-  // A talk has shown no stale read yet, so it shows one before the dial that counts them.
+  // Step 4 comes before step 3, so that the class sees a stale read before the interactive figure
+  // that counts stale reads.
   { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 4, 3], minutes: [2, 3, 4] },
   { id: 'levels', lesson: 'quorum', steps: [0, 1, 2, 4, 5, 6], minutes: [0, 0, 4] },
   { id: 'overlap', lesson: 'lock', steps: [0, 1, 2], minutes: [0, 0, 3] },
@@ -79,7 +92,10 @@ const stopsIn = ({ lesson, steps }: SheetRow): readonly LessonStepRef[] =>
 export const isForPairs = (stop: LessonStepRef): boolean =>
   SHEET.some((row) => row.id === 'levels' && indexOfStop(stopsIn(row), stop) >= 0);
 
-/** The lesson steps of the presentation that lasts `talkMinutes` minutes. Empty if there is none. */
+/**
+ * Returns the lesson steps of the talk that lasts `talkMinutes` minutes, or an empty list if there
+ * is no such talk.
+ */
 export const stopsOf = (talkMinutes: number): readonly LessonStepRef[] =>
   talkRows(talkMinutes).flatMap(stopsIn);
 
@@ -88,7 +104,10 @@ export const indexOfStop = (
   { lesson, stepIndex }: LessonStepRef,
 ): number => stops.findIndex((stop) => stop.lesson === lesson && stop.stepIndex === stepIndex);
 
-/** The next (1) or previous (-1) step, which may be in another lesson. */
+/**
+ * Returns the next (`direction` 1) or previous (-1) step, which may be in another lesson, or null
+ * if there is none.
+ */
 export function stopBeside(
   stop: LessonStepRef,
   talkMinutes: number,
@@ -99,7 +118,7 @@ export function stopBeside(
   const here = indexOfStop(stops, stop);
   if (here >= 0) return stops[here + direction] ?? null;
   if (lesson.steps[stepIndex + direction]) return { lesson, stepIndex: stepIndex + direction };
-  const series = [NUMBERED, CLASSIC_SCENES].find((each) => each.includes(lesson));
+  const series = [NUMBERED, CLASSIC_SCENES].find((lessons) => lessons.includes(lesson));
   const next = direction > 0 && series?.[series.indexOf(lesson) + 1];
   return next ? { lesson: next, stepIndex: 0 } : null;
 }

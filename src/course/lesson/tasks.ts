@@ -5,7 +5,10 @@ import type { RunMoment } from '../../formats/lesson/scenes.ts';
 
 /** Number of other random seeds on which the answer to a lesson's prediction question is rechecked. */
 const SEEDS = 20;
-/** Total simulated µs for rechecking a lesson's answer on other seeds. Long runs get fewer seeds. */
+/**
+ * The total simulated time, in µs, for rechecking a prediction with other seeds. Long runs
+ * therefore get fewer seeds.
+ */
 const SEEDS_BUDGET = 1_200_000_000;
 
 export interface LessonReadingsInput {

@@ -1,4 +1,7 @@
-/** A learner's try at an exercise: where its time stops, why it failed, and when the next one begins. */
+/**
+ * Rules for a learner's attempt at an exercise: when playback pauses, which explanation of a
+ * failure applies, and when the exercise must be reset.
+ */
 import { allMet } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import type { Exercise, LessonReadings } from '../../formats/lesson/types.ts';
@@ -7,8 +10,10 @@ import type { Grading } from './progress.ts';
 import { builtInLesson } from './talks.ts';
 
 /**
- * Where the task is to crash replicas and then pay, an answer from before the last crash shows nothing. This is no
- * part of the goal, by which released homework is graded.
+ * Discards Asha's result if she made her request before the last crash. This applies only to the
+ * exercise that asks the learner to crash replicas and then pay, where an earlier result proves
+ * nothing. The rule is not part of the exercise's goal, because homework that has already been set
+ * is graded by that goal.
  */
 export function withoutEarlyAnswer(
   exercise: Exercise,
@@ -25,7 +30,10 @@ export function withoutEarlyAnswer(
   return last?.kind === 'crash' ? { ...readings, 'asha.outcome': null } : readings;
 }
 
-/** Why the run on screen falls short of the goal. */
+/**
+ * Returns the exercise's explanation of why the run on screen misses the goal, or undefined if none
+ * applies or a request is still pending.
+ */
 export function missOf(grading: Grading) {
   const { latestJudgement: judged, solution, shownSolution } = grading;
   if (!judged?.isTried || judged.conduct.foul || solution || shownSolution) return undefined;
@@ -33,6 +41,10 @@ export function missOf(grading: Grading) {
   return stepOf(grading)?.exercise?.misses?.find((miss) => allMet(miss.if, judged.readings));
 }
 
+/**
+ * Returns the feedback for the run on screen: the explanation of a failure, or else the first of
+ * the exercise's notes whose condition holds.
+ */
 export function noteOf(grading: Grading) {
   const { latestJudgement: judged } = grading;
   const notes = stepOf(grading)?.exercise?.notes;
@@ -41,7 +53,11 @@ export function noteOf(grading: Grading) {
 
 export const isTryOver = (grading: Grading): boolean => missOf(grading)?.ends === true;
 
-/** A hint leads from the exercise's start, so it may fail on a run of which the lesson has nothing to say. */
+/**
+ * Returns true if the learner has broken a rule, has failed, or has reached a state for which the
+ * exercise has no feedback. Hints assume the exercise's starting state, so they may not work from
+ * there.
+ */
 export function isOffTrack(grading: Grading): boolean {
   const conduct = grading.latestJudgement?.conduct;
   if (!stepOf(grading)?.exercise?.misses || !conduct) return false;
@@ -52,7 +68,7 @@ export function isOffTrack(grading: Grading): boolean {
   );
 }
 
-/** The exercise's pauses that apply to `run`, with their times. */
+/** Returns the times at which the exercise pauses playback in `run`, each with its caption. */
 export function pausesIn(grading: Grading, run: Run) {
   const pauses = stepOf(grading)?.exercise?.pauses;
   if (!pauses || grading.shownSolution) return [];

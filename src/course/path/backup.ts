@@ -1,4 +1,7 @@
-/** The learner's marks, for Export everything. */
+/**
+ * Exports and imports the learner's progress in the course, for the _Export everything_ backup.
+ * Progress is stored as "marks", which are small key-value entries in browser storage.
+ */
 import { solvedMark } from '../lesson/finished.ts';
 import { NUMBERED } from '../lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
@@ -16,7 +19,7 @@ import { STORIES } from '../content/stories/index.ts';
 import { endedMark, finishedMark, placeMark, predictedMark, rehearsedMark } from './marks.ts';
 import { COURSE_MARK, readMark, writeMark } from '../../app/persistence/marks.ts';
 
-const LONGEST_MARK = 1000;
+const MAX_MARK_LENGTH = 1000;
 
 const allMarks = (): string[] => [
   COURSE_MARK,
@@ -41,12 +44,15 @@ export const marksIn = (storage: Storage): Record<string, string> =>
       .filter(([, value]) => value),
   );
 
-/** Adds marks and moves places forward, so that an old file undoes nothing. */
+/**
+ * Imports progress from a backup. It only adds missing entries and advances saved positions, so an
+ * old backup cannot undo any progress.
+ */
 export function mergeMarks(storage: Storage, data: unknown): void {
   for (const mark of allMarks()) {
     const own = readMark(storage, mark);
     const added = (data as Record<string, unknown> | null)?.[mark];
-    if (typeof added !== 'string' || added.length > LONGEST_MARK) continue;
+    if (typeof added !== 'string' || added.length > MAX_MARK_LENGTH) continue;
     if (!own || (mark.startsWith('place-') && Number(added) > Number(own)))
       writeMark(storage, mark, added);
   }

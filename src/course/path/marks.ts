@@ -1,6 +1,10 @@
 /**
- * What the learner has done in the course. An item has _ended_ once the learner has reached its end, and the course then
- * leads past it. It is _finished_, and has a tick, only if they also did what it asked of them.
+ * Stores the learner's progress in the course, as small key-value entries ("marks") in browser
+ * storage.
+ *
+ * An item of the course, such as a lesson, has _ended_ once the learner has reached its end, and
+ * the course then moves on to the next item. It is _finished_, and shown with a tick, only if the
+ * learner also completed its questions and exercises.
  */
 import { practiceRecordIn } from '../lesson/practice-record.ts';
 import { COURSE_MARK, readMark, writeMark } from '../../app/persistence/marks.ts';
@@ -10,18 +14,26 @@ import type { ChapterItem, CourseItem } from '../content/chapters.ts';
 
 export const finishedMark = (item: ChapterItem): string => `finished-${nameOf(item)}`;
 export const endedMark = (item: ChapterItem): string => `ended-${nameOf(item)}`;
-/** Set once the learner has made one of a system's predictions. */
+/**
+ * Returns the storage key that is set once the learner has answered one of a system's prediction
+ * questions.
+ */
 export const predictedMark = (item: ChapterItem): string => `predicted-${nameOf(item)}`;
+/** Returns the storage key that is set once the learner has rehearsed an interview question. */
 export const rehearsedMark = (questionId: string): string => `rehearsed-${questionId}`;
 export const placeMark = (item: ChapterItem): string => `place-${nameOf(item)}`;
 
-/** True for the item that the course opened last. */
+/** Returns true if this is the item that the learner opened most recently from the course. */
 export const isLatest = (storage: Storage, item: CourseItem): boolean =>
   readMark(storage, COURSE_MARK) === nameOf(item);
 
 export const markFinished = (storage: Storage, item: ChapterItem): void =>
   writeMark(storage, finishedMark(item));
 
+/**
+ * Records that the learner has reached the end of an item. With `isEarned`, the item is also marked
+ * as finished.
+ */
 export const markEnded = (storage: Storage, item: ChapterItem, isEarned: boolean): void =>
   writeMark(storage, isEarned ? finishedMark(item) : endedMark(item));
 
@@ -31,21 +43,25 @@ export const hasEnded = (storage: Storage, item: ChapterItem): boolean =>
 export function isFinished(storage: Storage, item: ChapterItem): boolean {
   if (readMark(storage, finishedMark(item)) === '1') return true;
   if (item.kind !== 'practice' || readMark(storage, placeMark(item))) return false;
-  // Whoever has answered a chapter's kinds rightly in sets of ten has done its questions.
+  // A chapter's practice also counts as finished if the learner has answered all its kinds of
+  // question correctly in the general practice sets.
   const record = practiceRecordIn(storage);
   const { questions } = CHAPTERS.find(({ id }) => id === item.id)!;
   const isKnown = (kind: string): boolean =>
     record[kind] !== undefined && record[kind].solvedAt > record[kind].missedAt;
-  // A teacher's set asks `repair` in place of `lost`.
+  // A set made by a teacher has questions of kind `repair` instead of `lost`, so accept either.
   const isEarned = questions.every(
     ([kind]) => isKnown(kind) || (kind === 'lost' && isKnown('repair')),
   );
-  // Stored, so that a later miss does not take it back.
+  // Store the result, so that a later wrong answer does not remove the tick.
   if (isEarned) markFinished(storage, item);
   return isEarned;
 }
 
-/** The index of the lesson's step, or the system's demo, at which an item that has not ended goes on. */
+/**
+ * Returns the index of the lesson step or system demo at which to resume an item. Returns 0 if the
+ * item has ended.
+ */
 export function placeIn(storage: Storage, item: CourseItem): number {
   const place = Number(readMark(storage, placeMark(item)));
   return Number.isInteger(place) && place > 0 && !hasEnded(storage, item) ? place : 0;
@@ -56,8 +72,10 @@ export function markPlace(storage: Storage, item: CourseItem, place: number): vo
 }
 
 /**
- * The first item that has not ended, after `ending` or else from the one opened last. What was passed over comes at the
- * end. Once all have ended, the end of an item leads nowhere, and the course's page offers those that lack their tick.
+ * Returns the next item of the course that has not ended. The search starts after `ending` (the
+ * item that the learner has just completed), or else at the item opened last, and wraps around to
+ * pick up skipped items. If all items have ended, returns undefined when `ending` is given, and
+ * otherwise the first item that is not finished.
  */
 export function nextItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
   const ended = ending ? indexOnPath(ending) : -1;
@@ -66,9 +84,9 @@ export function nextItem(storage: Storage, ending?: CourseItem): CourseItem | un
       ? ended
       : Math.max(
           0,
-          PATH.findIndex((one) => isLatest(storage, one)),
+          PATH.findIndex((item) => isLatest(storage, item)),
         );
   const ahead = [...PATH.slice(from), ...PATH.slice(0, from)];
-  const next = ahead.find((one) => one !== PATH[ended] && !hasEnded(storage, one));
-  return next ?? (ending ? undefined : ahead.find((one) => !isFinished(storage, one)));
+  const next = ahead.find((item) => item !== PATH[ended] && !hasEnded(storage, item));
+  return next ?? (ending ? undefined : ahead.find((item) => !isFinished(storage, item)));
 }

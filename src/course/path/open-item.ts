@@ -1,6 +1,7 @@
 /**
- * Opens the items of the course. The caller supplies the code that plays lessons, because that code itself opens the
- * next item when a lesson ends. Other callers use `src/course/path/navigation.ts`.
+ * Opens the items of the course. The caller passes in the loader of the lesson controller. That
+ * avoids an import cycle, since the controller itself opens the next item when a lesson ends. Other
+ * callers should use `src/course/path/navigation.ts`.
  */
 import { createStore } from 'zustand/vanilla';
 import { openPageAt } from '../../app/state/page-place.ts';
@@ -14,16 +15,20 @@ import { COURSE_MARK, writeMark } from '../../app/persistence/marks.ts';
 
 type LoadLessons = () => Promise<{ readonly resume: (item: CourseItem) => void }>;
 
-/** The item that the course has opened last. A system's story takes it back once it has opened. */
+/**
+ * A store with the course item that was opened most recently. If the item is a system, the system's
+ * controller clears the store once it has opened.
+ */
 export const requestedItem = perApp(() => createStore<CourseItem | null>(() => null));
 
-/** Opens an item where the learner left it. */
+/** Opens an item of the course at the point where the learner left off. */
 export function openItemWith(loadLessons: LoadLessons, app: App, item: CourseItem): void {
   const { actions, storage } = app;
   const { kind, id } = item;
   if (indexOnPath(item) >= 0) writeMark(storage, COURSE_MARK, nameOf(item));
   const { page, origin } = app.store.getState();
-  // Every item closes to the course, also one that another item has led to.
+  // Make Close return to the course page, even if this item was opened from the end of another
+  // item.
   const keepOrigin = (): void => {
     if (page === 'learn') return;
     app.store.setState({ origin: origin?.page === 'learn' ? origin : originAt('learn') });

@@ -5,7 +5,10 @@ import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { loadCourseText } from './text/load.ts';
 
-/** Words the button that leads on from the end of an item. */
+/**
+ * Returns a function that gives the label of the button that leads from the end of a course item to
+ * the next item.
+ */
 export function useOnwardLabel(): (ending: CourseItem) => string {
   const { app, words } = useShell();
   const text = useLazy(loadCourseText);

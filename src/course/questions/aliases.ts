@@ -1,6 +1,9 @@
 import type { QuestionId } from '../content/answers/questions.ts';
 
-/** The field's other names for each question's subject. Technical terms are English in every language. */
+/**
+ * Other technical names for the subject of each common question, which the search indexes. They are
+ * not translated, because technical terms are English in all three languages.
+ */
 // prettier-ignore
 export const ALIASES: Readonly<Record<QuestionId, readonly string[]>> = {
   'partition-or-shard': ['sharding', 'causes of a network partition'],

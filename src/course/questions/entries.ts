@@ -21,7 +21,10 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
   }));
 }
 
-/** The questions are in order of topic. Each of these begins one. */
+/**
+ * The heading of each topic, keyed by its first question. Questions are ordered by topic, so a
+ * heading applies until the next one.
+ */
 const TOPICS: Partial<Record<QuestionId, Label>> = {
   'partition-or-shard': {
     en: 'CAP and partitions',

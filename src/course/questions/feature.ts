@@ -6,7 +6,8 @@ export const feature: Feature = {
   loadLearnEntries: async (language) => (await import('./entries.ts')).learnEntries(language),
   onStart({ app }) {
     const id = new URLSearchParams(location.search).get('question');
-    // A page that was opened over an answer has both in its address.
+    // If the URL also names a page, that page was opened on top of the answer, so do not open the
+    // answer over it.
     if (id === null || pageIn(location.search)) return;
     import('./open.ts').then(
       ({ openAddressedQuestion }) => openAddressedQuestion(app, id),

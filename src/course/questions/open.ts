@@ -14,7 +14,10 @@ export function openAnswer(
   lessonsOf(mainApp).start({ lesson, stepIndex: 0 });
 }
 
-/** After a reload, the address's fragment restores the scene itself, at its step. */
+/**
+ * Opens the answer to the question whose id is in the URL. After a reload, the URL fragment already
+ * restores the answer at its current step, so the answer is not started again.
+ */
 export function openAddressedQuestion(app: App, id: string): void {
   const answer = answerAt(id);
   if (!answer) {

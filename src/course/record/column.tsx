@@ -18,6 +18,10 @@ import './record.css';
 export { RecorderBar as Bar } from './bar.tsx';
 export { recordStory } from './from-story.ts';
 
+/**
+ * The side column that is shown while a demo is being recorded, with the step editor, phones and
+ * meters.
+ */
 export function Column() {
   const recording = useRecording();
   const isCovered = useApp(({ panel }) => isModeless(panel));
@@ -40,7 +44,10 @@ export function Column() {
   );
 }
 
-/** Presenting while recording presents the demo, and the demo's end returns to the usual view. */
+/**
+ * Plays the demo if the user turns on presenter view while recording. Presenter view is turned off
+ * again when the editor returns.
+ */
 function usePresenting(recording: Recording | null): void {
   const { screen } = useShell();
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);

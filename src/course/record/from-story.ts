@@ -1,4 +1,7 @@
-/** Makes a demo of a run's story, so that its sender can reword it. */
+/**
+ * Converts a run's story (its automatically generated captions) to a recorded demo, so that the
+ * user can edit the wording before sharing it.
+ */
 import { SECOND } from '../../engine/internal.ts';
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
@@ -10,10 +13,13 @@ import type { CaptionedStory } from '../../ui/kit/feature.ts';
 import { recorderOf } from './recorder.ts';
 import { EMPTY_STEP, changedFields, stepOfInterventions } from './steps.ts';
 
-/** A caption that comes later than this after its step's last action gets a step of its own, which skips the wait. */
-const LONGEST_WAIT: Micros = 8 * SECOND;
+/**
+ * The longest wait between a step's last action and its caption. A later caption gets its own step,
+ * so that playback skips the wait.
+ */
+const MAX_CAPTION_WAIT: Micros = 8 * SECOND;
 
-/** As few captions as hold these sentences. */
+/** Joins the sentences into as few captions as the length limit allows. */
 function captionsOf(sentences: readonly string[]): string[] {
   const captions: string[] = [];
   for (const sentence of sentences) {
@@ -24,7 +30,10 @@ function captionsOf(sentences: readonly string[]): string[] {
   return captions;
 }
 
-/** Each caption stands at its stretch's end, over the very run that the story tells. */
+/**
+ * Builds a demo that replays exactly the story's run. Each caption appears at the end of the time
+ * span ("stretch") that it describes.
+ */
 export function demoOfStory({
   run: source,
   shown,
@@ -44,7 +53,7 @@ export function demoOfStory({
       // An action takes effect one microsecond after its step begins.
       const start = acts[0]!.at - 1;
       const latest = due[0] ? due[0].at - 1 : until;
-      const end = latest - acts.at(-1)!.at > LONGEST_WAIT ? start + step.duration : latest;
+      const end = latest - acts.at(-1)!.at > MAX_CAPTION_WAIT ? start + step.duration : latest;
       steps.push({ ...step, delay: start - clock, duration: end - start });
       clock = end;
     }
@@ -59,7 +68,7 @@ export function demoOfStory({
     const [caption = '', ...more] = captionsOf(sentences);
     steps.push(
       { ...steps.pop()!, caption },
-      ...more.map((one) => ({ ...EMPTY_STEP, caption: one })),
+      ...more.map((extraCaption) => ({ ...EMPTY_STEP, caption: extraCaption })),
     );
   }
   return { run, startsAt, ...(shown && { shown }), steps };

@@ -1,7 +1,10 @@
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import type { ToolKind } from '../../ui/kit/icons/icons.tsx';
 
-/** It keeps the focus while disabled, so that the keyboard can move a step to the top and back. */
+/**
+ * A button with only an icon. It uses `aria-disabled` and so keeps the focus while disabled, which
+ * lets a keyboard user move a step to the top of the list and back.
+ */
 export function IconButton(props: {
   readonly icon: ToolKind;
   readonly label: string;

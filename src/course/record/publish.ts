@@ -1,4 +1,7 @@
-/** Makes a lesson of the open demo. Nothing here waits for a simulation, so a link is never behind the form. */
+/**
+ * Converts the demo that is being recorded to a lesson. The conversion is synchronous and needs no
+ * simulation, so the share link always matches the editor.
+ */
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
 import { parseLesson, lessonOfDemo } from '../model.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
@@ -21,6 +24,7 @@ function missingPart({ text, options, answer }: DemoQuestion) {
 export const lengthProblem = ({ demo, text }: Recording): string | null =>
   demo.steps.length > LESSON_LIMITS.steps ? text.tooMany({ maxSteps: LESSON_LIMITS.steps }) : null;
 
+/** Returns the demo as a lesson, or a message that says why it cannot be shared yet. */
 export function publish(recording: Recording): Published {
   const { demo, text, problems, lessonContext } = recording;
   const problem = demo.steps.length === 1 ? text.noSteps : lengthProblem(recording);
@@ -51,7 +55,10 @@ export function publish(recording: Recording): Published {
   };
 }
 
-/** Plays the demo as its readers will see it, or says what it still lacks. */
+/**
+ * Plays the demo as its viewers will see it. If it is incomplete, opens the share panel, which
+ * explains what is missing.
+ */
 export function preview(recording: Recording): void {
   const { app, recorder } = recording;
   const { lesson } = publish(recording);

@@ -1,9 +1,20 @@
-/** Decides whether any entry is close enough to a question to be offered as its answer. */
+/**
+ * Decides whether the search results are close enough to a question to be offered as its answer. If
+ * they are not, the page says "Not covered here".
+ *
+ * A short question is covered if one of the best results contains all of its terms. Any other
+ * question is scored. It gains points for known concepts (see concepts.ts), for terms that a result
+ * matches and for a recognized symptom. It loses points for unknown words and for naming a subject
+ * that the app does not teach.
+ */
 import { max, sum } from 'd3-array';
 import { DATABASE_IDS } from '../../content/answers/databases.ts';
 import { isConcept, termsOf } from './terms.ts';
 
-/** Questions about any part of running a database have these concepts, so they say little about whether we answer one. */
+/**
+ * Concepts that occur in questions about any aspect of running a database. They are weak evidence
+ * that the app covers a question.
+ */
 const EVERYDAY_TERMS = new Set(
   termsOf(
     `${DATABASE_IDS.join(' ')} mysql database relational replica replication leader follower client network error wrong
@@ -11,22 +22,31 @@ const EVERYDAY_TERMS = new Set(
   ),
 );
 
-/** The entries have far fewer words in Hindi and Hinglish than in English, so an unknown one means little there. */
+/**
+ * Matches a word that identifies a question as Hindi or Hinglish. Such questions are not penalized
+ * for unknown words, because the index has far fewer words in these languages than in English.
+ */
 const HINDI_WORD =
   /\p{Script=Devanagari}|^(?:hai|hain|hoga|kya|kyun?|kaise|ka|ke|ki|ko|mein|nahi)$/u;
 
 interface Evidence {
   readonly words: readonly string[];
   readonly terms: readonly string[];
-  /** The question's terms that each match has, with the best match first. */
+  /** For each search result, best first, the terms of the question that the result contains. */
   readonly matched: readonly (readonly string[])[];
-  /** Whether the term is a concept, or occurs in a title or a wording. */
+  /**
+   * Returns whether the term is a concept, or occurs in an entry's title or in one of its
+   * alternative wordings.
+   */
   readonly isKnown: (term: string) => boolean;
   readonly hasSymptom: boolean;
   readonly hasOtherSubject: boolean;
 }
 
-/** The points for each piece of evidence. A question needs one point in all. */
+/**
+ * The points that each kind of evidence adds to a question's score. A total of at least 1 means
+ * that the question is covered.
+ */
 const POINTS = {
   concept: 1,
   everydayConcept: 0.25,
@@ -36,22 +56,25 @@ const POINTS = {
   otherSubject: -2,
 };
 
-/** A reader looks at about this many results. */
-const READ_MATCHES = 3;
+/** The number of top results that count as evidence. A user reads about this many. */
+const TOP_MATCH_COUNT = 3;
 
+/** Returns whether the search results are close enough to the question to count as an answer. */
 export function isClose(evidence: Evidence): boolean {
   const { words, terms, matched, isKnown, hasSymptom, hasOtherSubject } = evidence;
-  const matchedCount = max(matched.slice(0, READ_MATCHES), (some) => some.length) ?? 0;
-  // A long question may share its one or two terms with an entry by chance.
+  const matchedCount = max(matched.slice(0, TOP_MATCH_COUNT), (matchedTerms) => matchedTerms.length) ?? 0;
+  // A full match counts only if the question has a concept, or at least half of its words are index
+  // terms. A long question with just one or two terms could match an entry by chance.
   const isMostlyTerms = terms.some(isConcept) || 2 * terms.length >= words.length;
   if (matchedCount === terms.length && isMostlyTerms && !hasOtherSubject) return matchedCount > 0;
   const isHindi = words.some((word) => HINDI_WORD.test(word));
   const isUnknown = (term: string): boolean => !isHindi && !isKnown(term);
-  const isTelling = (term: string): boolean => isConcept(term) && !EVERYDAY_TERMS.has(term);
-  // With nothing of ours in it, the question is about the word that we do not know.
-  if (!hasSymptom && !terms.some(isTelling) && terms.some(isUnknown)) return false;
+  const isSpecificConcept = (term: string): boolean => isConcept(term) && !EVERYDAY_TERMS.has(term);
+  // Reject a question that has an unknown word but no symptom and no specific concept. The unknown
+  // word is probably its real subject.
+  if (!hasSymptom && !terms.some(isSpecificConcept) && terms.some(isUnknown)) return false;
   const pointsOf = (term: string): number => {
-    if (isConcept(term)) return isTelling(term) ? POINTS.concept : POINTS.everydayConcept;
+    if (isConcept(term)) return isSpecificConcept(term) ? POINTS.concept : POINTS.everydayConcept;
     return isUnknown(term) ? POINTS.unknownWord : 0;
   };
   const points =

@@ -1,7 +1,9 @@
 /**
- * The field's concepts, each with the words and phrases that people use for it in English, Hinglish and Hindi. The
- * concept's own name counts as one of them. Regular endings need not be listed. A word has one concept, and the
- * longest phrase wins.
+ * The search's synonym table. It maps each concept of distributed systems to the comma-separated
+ * words and phrases that people use for the concept in English, Hinglish and Hindi.
+ *
+ * The key itself also counts as a synonym. Words match by their stems, so regular endings need not
+ * be listed. A word or phrase may belong to only one concept, and the longest matching phrase wins.
  */
 
 export const CONCEPTS = {

@@ -1,6 +1,16 @@
 /**
- * Ranks the entries for a question. MiniSearch's BM25 gives each a score, which rises if the entry explains a symptom
- * that the question describes. A weak match is still listed, since a reader can skip it, but is called not covered.
+ * Ranks the search entries (lessons, questions, glossary terms and so on) for a question.
+ *
+ * The question's spelling is corrected, and its words are reduced to index terms (see terms.ts).
+ * MiniSearch's BM25 gives each entry a score, which is raised if the entry explains a symptom that
+ * the question describes (see symptoms/recognize.ts). Three rules override the scores:
+ * - An entry whose name is exactly the question ranks first.
+ * - A database that the question names is among the first three results.
+ * - So is the lesson with the step that fits the question best.
+ *
+ * Weak matches are still listed, since a user can skip them, but the question is then reported as
+ * not covered. The ranking must not depend on the order in which entries were added, because the
+ * languages load concurrently.
  */
 import { least } from 'd3-array';
 import MiniSearch from 'minisearch';
@@ -12,22 +22,37 @@ import { Spelling } from './spelling.ts';
 import { isConcept, termsIn, termsOf, wordsOf } from './terms.ts';
 
 export const LONGEST_QUERY = 500;
-const MOST_HITS = 8;
-/** A question that is not covered gets only this many. */
-const MOST_DISTANT_HITS = 3;
-/** Each sign of a symptom adds this share of the best score to the entry that explains it. */
+const MAX_HITS = 8;
+/** The maximum number of results for a question that the app does not cover. */
+const MAX_UNCOVERED_HITS = 3;
+/**
+ * The bonus for an entry that explains a symptom, per recognized sign of the symptom (such as
+ * "saved" or "unseen"), as a fraction of the best BM25 score.
+ */
 const SHARE_PER_SIGN = 0.4;
-/** A database that the question names is always within this many places. */
+/**
+ * The lowest position, counted from 1, at which a database that the question names may be listed.
+ */
 const NAMED_DATABASE_PLACE = 3;
-/** So is the lesson with the step that fits best. */
+/**
+ * The lowest position, counted from 1, at which the lesson with the best-fitting step may be
+ * listed.
+ */
 const FITTING_STEP_PLACE = 3;
-const FEWEST_CONCEPTS_OF_STEP = 5;
-/** In words. */
-const SHORTEST_QUOTATION = 4;
+/**
+ * A question that consists only of concepts needs at least this many of them to select a single
+ * step of a lesson.
+ */
+const MIN_CONCEPTS_FOR_STEP = 5;
+/** The minimum number of words for a question to count as a quotation from a step of a lesson. */
+const MIN_QUOTATION_WORDS = 4;
 
 const BOOSTS = { title: 2, wordings: 1.5, summary: 1, text: 0.3 };
-/** These are written as answers. The others, which mention a subject in passing, count half. */
-const ANSWERS: readonly SearchKind[] = [
+/**
+ * The kinds of entry that are written as direct answers. Other kinds may mention a subject only in
+ * passing, so their scores are halved.
+ */
+const ANSWER_KINDS: readonly SearchKind[] = [
   'question',
   'interview',
   'database',
@@ -39,7 +64,10 @@ const SEPARATOR = '|';
 
 interface Hit {
   readonly key: string;
-  /** The index of the entry's part, or null for the entry as a whole. */
+  /**
+   * The index of the matching part of the entry (such as a lesson's step or a database's setting),
+   * or null if the entry matches as a whole.
+   */
   readonly part: number | null;
 }
 
@@ -49,38 +77,57 @@ export interface Results {
   readonly isCovered: boolean;
 }
 
-/** An entry in one language. */
+/** The indexed form of a search entry in one language. */
 interface Document {
   readonly key: string;
   readonly kind: SearchKind;
-  /** The title, then each alias and wording, as their words. */
+  /**
+   * The title, followed by each alias and alternative wording. Each is normalized to lower-case
+   * words with single spaces.
+   */
   readonly names: readonly string[];
-  /** The terms of the entry's own text, then those of each part. */
+  /** The index terms of the entry's own text, followed by the terms of each of its parts. */
   readonly passages: readonly ReadonlySet<string>[];
-  /** If the parts are steps, the words of each, with a space before every word. */
+  /**
+   * The normalized text of each part that is a step of a lesson, with a space before every word.
+   */
   readonly stepTexts: readonly string[];
-  /** The aliases of each part, as `spelled` gives them. */
+  /** The aliases of each part, normalized by `normalizeName`. */
   readonly partNames: readonly (readonly string[])[];
-  /** For a term of the glossary, the terms of its title and of each alias. */
+  /**
+   * For a glossary entry, the comma-joined index terms of its title and of each alias. Empty for
+   * other entries.
+   */
   readonly defines: readonly string[];
 }
 
+/** Returns the key that identifies an entry in all languages, such as "question/retry". */
 export const keyOf = ({ kind, id }: SearchEntry): string => `${kind}/${id}`;
 
-const weightOf = ({ kind }: Document): number => (ANSWERS.includes(kind) ? 1 : 0.5);
+const weightOf = ({ kind }: Document): number => (ANSWER_KINDS.includes(kind) ? 1 : 0.5);
 
-/** The order of the documents is that in which the languages happened to load, so it must break no tie. */
+/**
+ * Orders documents by weight and then by key. Ties must not be broken by insertion order, which
+ * depends on which language happened to load first.
+ */
 const byKey = (a: Document, b: Document): number =>
   weightOf(b) - weightOf(a) || a.key.localeCompare(b.key, 'en');
 
-/** Keeps what the terms drop, so that “w: 1”, “w=1” and “W1” are one name. */
-const spelled = (text: string): string =>
+/**
+ * Splits a name into lower-case words and numbers, so that “w: 1”, “w=1” and “W1” become equal.
+ * Unlike index terms, the result keeps single letters and digits.
+ */
+const normalizeName = (text: string): string =>
   ` ${text
     .toLowerCase()
     .match(/[\p{L}\p{M}]+|\p{N}+/gu)
     ?.join(' ')} `;
 
-/** A part wins by its longest name in the query, or else by having more of the terms than the entry's own text has. */
+/**
+ * Returns the index of the entry's part that fits the query best, or null for the whole entry. The
+ * part with the longest alias that occurs in the query wins. Otherwise the part with the most query
+ * terms wins, provided that it has more of them than the entry's own text.
+ */
 function bestPart(
   { passages, partNames }: Document,
   terms: readonly string[],
@@ -96,21 +143,23 @@ function bestPart(
 }
 
 /**
- * The step that quotes the question, or else the shortest one that has all of its terms. BM25 would miss it, because
- * one step counts for little in its lesson's long text.
+ * Finds the step of a lesson that contains the question word for word, or else the shortest step
+ * that has all of the question's terms. BM25 would miss such a step, because it is only a small
+ * part of its lesson's long text.
  */
 function fittingStep(
   documents: readonly Document[],
   terms: readonly string[],
   words: readonly string[],
 ) {
-  // Many steps mention any few concepts, so those alone do not point to one.
-  const isSpecific = terms.length >= (terms.every(isConcept) ? FEWEST_CONCEPTS_OF_STEP : 2);
+  // Many steps mention the same few concepts, so require more terms if the question has nothing but
+  // concepts.
+  const isSpecific = terms.length >= (terms.every(isConcept) ? MIN_CONCEPTS_FOR_STEP : 2);
   const quotation = ` ${words.join(' ')}`;
   const steps = documents.flatMap((document) =>
     document.stepTexts.flatMap((text, part) => {
       const passage = document.passages[part + 1]!;
-      if (words.length >= SHORTEST_QUOTATION && text.includes(quotation))
+      if (words.length >= MIN_QUOTATION_WORDS && text.includes(quotation))
         return { document, part, rank: 0 };
       const fits = isSpecific && terms.every((term) => passage.has(term));
       return fits ? { document, part, rank: passage.size } : [];
@@ -133,7 +182,10 @@ export class SearchIndex {
     },
   });
 
-  /** Call it once for each language of the entry. */
+  /**
+   * Adds an entry in one language, with `wordings` as other ways to ask for it. Call this once for
+   * each language.
+   */
   add(entry: SearchEntry, wordings: readonly string[] = []): void {
     const { kind, title, aliases = [], parts = [] } = entry;
     const read = (sentences: readonly string[] = []): string[] =>
@@ -158,7 +210,7 @@ export class SearchIndex {
       key: keyOf(entry),
       kind,
       names: [...names, ...wordings.map(wordsOf)].map((words) => words.join(' ')),
-      partNames: parts.map((part) => part.aliases?.map(spelled) ?? []),
+      partNames: parts.map((part) => part.aliases?.map(normalizeName) ?? []),
       defines: kind === 'term' ? names.map((words) => termsIn(words).join()) : [],
       passages: [Object.values(own).flat(), ...partTerms].map((terms) => new Set(terms)),
       stepTexts: parts
@@ -175,16 +227,18 @@ export class SearchIndex {
     );
     const terms = [...new Set(termsIn(words))];
     const phrase = typed.join(' ');
-    const having = (test: (one: Document) => boolean) =>
+    const having = (test: (document: Document) => boolean) =>
       this.documents.filter(test).toSorted(byKey);
     const named = [
       ...having(({ names }) => names[0] === phrase),
       ...having(({ names }) => names.includes(phrase)),
-      // “What is a quorum?” asks for nothing but the term.
+      // If the question is only a technical term, as in “What is a quorum?”, its glossary entry
+      // counts as an exact match.
       ...having(({ defines }) => terms.length > 0 && defines.includes(terms.join())),
     ];
-    // While a name is being typed, its first words may all be stop words.
-    const begun = having(({ names }) => phrase.length > 1 && names[0]!.startsWith(phrase));
+    // Also match titles by prefix. The first words of a half-typed title may all be stop words,
+    // which BM25 never sees.
+    const prefixMatches = having(({ names }) => phrase.length > 1 && names[0]!.startsWith(phrase));
     const databases = having(
       ({ kind, names }) => kind === 'database' && terms.includes(termsOf(names[0]!)[0]!),
     );
@@ -202,15 +256,16 @@ export class SearchIndex {
       terms,
       typed,
     );
-    const scored = distinct([...named, ...ranked, ...begun]);
+    const scored = distinct([...named, ...ranked, ...prefixMatches]);
     const listed = step
       ? distinct(scored.toSpliced(FITTING_STEP_PLACE - 1, 0, step.document))
       : scored;
+    // Move the named databases up, by limiting how many other entries may precede them.
     const others = listed.filter(({ key }) => databases.every((database) => database.key !== key));
     const ahead = others.slice(0, Math.max(1, NAMED_DATABASE_PLACE - distinct(databases).length));
-    const first = listed.filter((one) => ahead.includes(one) || !others.includes(one));
+    const first = listed.filter((document) => ahead.includes(document) || !others.includes(document));
     const isCovered =
-      named.length + begun.length > 0 ||
+      named.length + prefixMatches.length > 0 ||
       step !== undefined ||
       isClose({
         words,
@@ -220,25 +275,28 @@ export class SearchIndex {
         hasSymptom: explanations.size > 0,
         hasOtherSubject: namesOtherSubject({ words, terms }),
       });
-    const partOf = (one: Document): Hit['part'] => {
-      if (named.some(({ key }) => key === one.key)) return null;
-      return one.key === step?.document.key ? step.part : bestPart(one, terms, spelled(phrase));
+    const partOf = (document: Document): Hit['part'] => {
+      if (named.some(({ key }) => key === document.key)) return null;
+      return document.key === step?.document.key ? step.part : bestPart(document, terms, normalizeName(phrase));
     };
     const hits = distinct([...first, ...listed])
-      .slice(0, isCovered ? MOST_HITS : MOST_DISTANT_HITS)
-      .map((one) => ({ key: one.key, part: partOf(one) }));
+      .slice(0, isCovered ? MAX_HITS : MAX_UNCOVERED_HITS)
+      .map((document) => ({ key: document.key, part: partOf(document) }));
     return { hits, isCovered };
   }
 
-  /** An entry that explains a symptom is listed even if it shares no word with the question. */
+  /**
+   * Sorts the entries by their BM25 score plus the bonus for explaining a symptom. Such an entry is
+   * listed even if it shares no word with the question.
+   */
   private rank(
     matches: readonly SearchResult[],
     explanations: ReadonlyMap<string, number>,
   ): Document[] {
     const scores = new Map(matches.map(({ id, score }) => [this.documents[id as number]!, score]));
     const scorePerSign = SHARE_PER_SIGN * (matches[0]?.score ?? 1);
-    const scoreOf = (one: Document): number =>
-      (scores.get(one) ?? 0) + (explanations.get(one.key) ?? 0) * scorePerSign;
+    const scoreOf = (document: Document): number =>
+      (scores.get(document) ?? 0) + (explanations.get(document.key) ?? 0) * scorePerSign;
     return this.documents
       .filter((document) => scoreOf(document) > 0)
       .toSorted((a, b) => scoreOf(b) - scoreOf(a) || byKey(a, b));

@@ -3,11 +3,14 @@ import MiniSearch from 'minisearch';
 import { STOP_WORDS } from './stop-words.ts';
 import { CONCEPT_WORDS, stemOf, wordsOf } from './terms.ts';
 
-const SHORTEST_CORRECTED = 5;
-const SHORTEST_WITH_TWO_ERRORS = 9;
-const LONGEST_CORRECTED = 24;
+const MIN_CORRECTED_LENGTH = 5;
+const MIN_LENGTH_FOR_TWO_ERRORS = 9;
+const MAX_CORRECTED_LENGTH = 24;
 
-/** Levenshtein distance counts two swapped letters as two errors, although it is one slip. */
+/**
+ * Returns every variant of the word with two adjacent letters swapped. These are tried separately,
+ * because Levenshtein distance counts this single typo as two errors.
+ */
 const swapsOf = (word: string): string[] =>
   Array.from(
     { length: word.length - 1 },
@@ -16,9 +19,15 @@ const swapsOf = (word: string): string[] =>
 
 export class Spelling {
   private readonly knownStems = new Set<string>();
-  /** Only concepts, titles and stop words: among all words, any foreign one would have a near neighbour. */
+  /**
+   * The words to which a typo may be corrected: concepts, words of titles, and stop words. If every
+   * indexed word were allowed, almost any unrelated word would be "corrected" to a similar one.
+   */
   private readonly targets = new Set<string>();
-  /** Finds targets that are near a word. It is filled on demand, because most questions have no misspelt word. */
+  /**
+   * An index of `targets` for fuzzy and prefix searches. It is filled on demand, because most
+   * questions have no misspelt word.
+   */
   private readonly targetIndex = new MiniSearch<{ id: string }>({ fields: ['id'] });
 
   constructor(knownWords: readonly string[]) {
@@ -26,7 +35,7 @@ export class Spelling {
     this.addTargets([...CONCEPT_WORDS, ...wordsOf(STOP_WORDS)]);
   }
 
-  /** A word that an entry has is never corrected. */
+  /** Records words as correctly spelt, so that they are never corrected, and returns them. */
   learn(words: readonly string[]): readonly string[] {
     for (const word of words) this.knownStems.add(stemOf(word));
     return words;
@@ -36,18 +45,25 @@ export class Spelling {
     for (const word of this.learn(words)) this.targets.add(word);
   }
 
+  /**
+   * Returns the word corrected, or unchanged if it is known or nothing is similar. If
+   * `isUnfinished` is set, the user is still typing the word, so completing it is tried first.
+   */
   correct(word: string, isUnfinished: boolean): string {
     const { length } = word;
-    if (length > LONGEST_CORRECTED || this.knownStems.has(stemOf(word))) return word;
+    if (length > MAX_CORRECTED_LENGTH || this.knownStems.has(stemOf(word))) return word;
     const completed = isUnfinished && length > 2 && this.nearest(word, { prefix: true });
     if (completed) return completed;
-    const swapped = length > 3 && swapsOf(word).find((one) => this.targets.has(one));
+    const swapped = length > 3 && swapsOf(word).find((variant) => this.targets.has(variant));
     if (swapped) return swapped;
-    if (length < SHORTEST_CORRECTED) return word;
-    return this.nearest(word, { fuzzy: length < SHORTEST_WITH_TWO_ERRORS ? 1 : 2 }) ?? word;
+    if (length < MIN_CORRECTED_LENGTH) return word;
+    return this.nearest(word, { fuzzy: length < MIN_LENGTH_FOR_TWO_ERRORS ? 1 : 2 }) ?? word;
   }
 
-  /** People seldom get the first letter wrong, whereas different words often differ only there. */
+  /**
+   * Finds the best-matching target that starts with the same letter as the word. People seldom
+   * mistype the first letter, whereas different words often differ only there.
+   */
   private nearest(word: string, options: { prefix: true } | { fuzzy: number }): string | undefined {
     const { targets, targetIndex } = this;
     for (const id of [...targets].slice(targetIndex.documentCount)) targetIndex.add({ id });

@@ -1,4 +1,7 @@
-/** Words that say nothing of a question's subject: grammar, the talk of asking, and everyday verbs and adjectives. */
+/**
+ * The words that the search ignores, because they do not indicate a question's subject: grammatical
+ * words, words used to ask or be polite, and everyday verbs and adjectives.
+ */
 
 const ENGLISH = `
 a able about above absolute accept access accomplish according accordingly account achieve across act action actual
@@ -70,8 +73,14 @@ const HINDI = `
 
 export const STOP_WORDS = `${ENGLISH} ${HINGLISH} ${HINDI}`;
 
-/** Idioms that contain a concept's word. */
+/**
+ * Idioms that the search ignores although they contain a word of a concept, such as "term" or
+ * "read".
+ */
 export const STOP_PHRASES = ['in terms of', 'figure out', 'have read', 'lead to'];
 
-/** Before a quorum, each says that there is none. `t` ends “can’t” and its like. */
+/**
+ * Words that mean "there is no quorum" when they come shortly before a word for quorum. `t` is what
+ * remains of “can’t” or “doesn’t” after splitting at the apostrophe.
+ */
 export const NEGATIONS = 'no not t cannot without unable lose loses losing lost loss bina बिना';

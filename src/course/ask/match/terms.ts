@@ -1,12 +1,22 @@
-/** Turns text in any of the three languages into index terms: concepts, and the stems of other words. */
+/**
+ * Turns English, Hinglish or Hindi text into the terms that the search indexes and matches.
+ *
+ * The text is split into words, and each word is reduced to a stem. The longest run of stems that
+ * is a synonym in concepts.ts becomes one concept term, such as `#leader`. Stop words, single
+ * letters and numbers are dropped, and any other word contributes its stem. Questions and entries
+ * must both pass through these steps, so that "master dies" matches "the leader crashes".
+ */
 import { CONCEPTS } from './concepts.ts';
 import { NEGATIONS, STOP_PHRASES, STOP_WORDS } from './stop-words.ts';
 
-/** Lower case, and without the nukta and chandrabindu, which many keyboards lack. */
+/**
+ * Splits text into lower-case words. Accents and the Devanagari nukta are removed and the
+ * chandrabindu becomes an anusvara, because many keyboards lack these marks.
+ */
 export const wordsOf = (text: string): string[] =>
   text
     .normalize('NFKD')
-    // Numbered machines, such as “node1”.
+    // Drop the number from machine names such as “node1”.
     .replaceAll(/\b(node|server|replica|dc)\d+\b/gi, '$1')
     .replaceAll(/[\u0300-\u036f\u093c\u200c\u200d]/g, '')
     .replaceAll('\u0901', '\u0902')
@@ -14,18 +24,27 @@ export const wordsOf = (text: string): string[] =>
     .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
 const HINDI_ENDING = /(?<=..)(?:्स|ियों|ियां|ेंगे|ेगा|ेगी|ों|ें|[तन]?(?:ा|ी|े))$/u;
-/** Loan words are written with either vowel of each pair. */
+/**
+ * Maps Devanagari vowel signs to a canonical sign, because loan words are written with either vowel
+ * of each pair.
+ */
 const SAME_VOWELS = new Map([
   ['ी', 'ि'],
   ['ू', 'ु'],
   ['ॉ', 'ा'],
   ['ै', 'े'],
 ]);
-/** Only listed verbs, since their endings are also those of many English words. */
+/**
+ * Matches an inflected Hinglish verb and captures its stem. Only the listed verbs are matched,
+ * because many English words have the same endings.
+ */
 const HINGLISH_VERB =
   /^(likh|padh|jeet|laut|jhel|toot|bach|kho|kat|gir)(?:[tny]?[aei]|y?eg[ai]|e?nge|ein)$/;
 
-/** Hinglish has no fixed spelling: phir and fir, wapas and vapas, zyada and jyada, kyun and kyu, logon and logo. */
+/**
+ * Replacements that make the spelling variants of a Hinglish word equal: phir and fir, wapas and
+ * vapas, zyada and jyada, kyun and kyu, logon and logo.
+ */
 const SAME_SPELLINGS = [
   [/ph/g, 'f'],
   [/w/g, 'v'],
@@ -37,11 +56,11 @@ const SAME_SPELLINGS = [
   [/(?<=...)(.)\1|(a)a/g, '$1$2'],
 ] as const;
 
-function strip(spelled: string): string {
+function computeStem(spelled: string): string {
   if (/\p{Script=Devanagari}/u.test(spelled))
     return spelled
       .replace(HINDI_ENDING, '')
-      .replaceAll(/./gu, (one) => SAME_VOWELS.get(one) ?? one);
+      .replaceAll(/./gu, (letter) => SAME_VOWELS.get(letter) ?? letter);
   const word = spelled.replace(HINGLISH_VERB, '$1');
   const singular = word.replace(/(?<=..)ie[sd]$/, 'y').replace(/(?<![su])s$/, '');
   const bare = singular.replace(/(?<=.{3})(?:ing|ed|e)$|(?<=.{5})ly$/, '');
@@ -53,13 +72,18 @@ function strip(spelled: string): string {
 
 const STEMS = new Map<string, string>();
 
-/** Strips regular endings, and folds spellings. The entries repeat their words often, so stems are cached. */
+/**
+ * Returns a word's stem, by stripping regular endings and unifying spelling variants. Stems are
+ * cached, because the entries repeat their words often.
+ */
 export const stemOf = (word: string): string =>
-  STEMS.get(word) ?? STEMS.set(word, strip(word)).get(word)!;
+  STEMS.get(word) ?? STEMS.set(word, computeStem(word)).get(word)!;
 
 const stemsOf = (text: string): string[] => wordsOf(text).map(stemOf);
 
-/** Marks a concept's term, so that no plain word equals it. */
+/**
+ * Returns the index term for a concept. The `#` prefix keeps it from colliding with a plain word.
+ */
 export const termOfConcept = (concept: string): string => `#${concept}`;
 
 export const isConcept = (term: string): boolean => term.startsWith('#');
@@ -67,18 +91,21 @@ export const isConcept = (term: string): boolean => term.startsWith('#');
 const CONCEPT_PHRASES = Object.entries(CONCEPTS).flatMap(([concept, synonyms]) =>
   [concept, ...synonyms.split(', ')]
     .filter(Boolean)
-    .map((one) => [one, termOfConcept(concept)] as const),
+    .map((phrase) => [phrase, termOfConcept(concept)] as const),
 );
 
 export const CONCEPT_WORDS = CONCEPT_PHRASES.flatMap(([phrase]) => wordsOf(phrase));
 
-/** By their stems. A stop phrase has the term ''. */
+/**
+ * Maps each known phrase, written as its space-separated stems, to its index term. A stop phrase
+ * maps to ''.
+ */
 const PHRASES = new Map(
   [...CONCEPT_PHRASES, ...STOP_PHRASES.map((phrase) => [phrase, ''] as const)].map(
     ([phrase, term]) => [stemsOf(phrase).join(' '), term],
   ),
 );
-const LONGEST_PHRASE = 5;
+const MAX_PHRASE_WORDS = 5;
 /** For the first stem of each phrase, the stems that can follow it. This rules out most words quickly. */
 const SECOND_STEMS = new Map<string, Set<string>>();
 for (const phrase of PHRASES.keys()) {
@@ -87,15 +114,22 @@ for (const phrase of PHRASES.keys()) {
 }
 
 const STOP_STEMS = new Set(stemsOf(STOP_WORDS));
-/** A stop word may share its stem with a concept, as “case” does with CAS. */
+/**
+ * The stop words, unstemmed. They are checked separately because a stop word may have the same stem
+ * as a concept, as “case” and CAS do.
+ */
 const EXACT_STOP_WORDS = new Set(wordsOf(STOP_WORDS));
 
 const NEGATING = new Set(wordsOf(NEGATIONS));
-/** In words, as in “cannot replicate to the majority”. */
+/**
+ * How many words before a word for quorum are searched for a negation, as in “cannot replicate to
+ * the majority”.
+ */
 const NEGATION_REACH = 4;
 const QUORUM = termOfConcept('quorum');
 const MINORITY = termOfConcept('minority');
 
+/** Converts words to index terms. A negated quorum also yields the concept "minority". */
 export function termsIn(words: readonly string[]): string[] {
   const stems = words.map(stemOf);
   const terms: string[] = [];
@@ -104,7 +138,7 @@ export function termsIn(words: readonly string[]): string[] {
     const conceptOf = (count: number) =>
       PHRASES.get(count === 1 ? stem : stems.slice(at, at + count).join(' '));
     const mayStartPhrase = SECOND_STEMS.get(stem)?.has(stems[at + 1]!) ?? false;
-    let length = mayStartPhrase ? Math.min(LONGEST_PHRASE, stems.length - at) : 1;
+    let length = mayStartPhrase ? Math.min(MAX_PHRASE_WORDS, stems.length - at) : 1;
     while (length > 1 && conceptOf(length) === undefined) length--;
     const isPlain = stem.length > 1 && !STOP_STEMS.has(stem) && !/^\d+(?:ms?|s)?$/.test(stem);
     const term = conceptOf(length) ?? (isPlain ? stem : undefined);

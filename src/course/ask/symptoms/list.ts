@@ -1,4 +1,8 @@
-/** The symptoms that the app explains. A question describes one if it shows all of its signs. */
+/**
+ * The symptoms that the app can explain, such as "I saved something and cannot see it". A symptom
+ * is a combination of signs, which are groups of cue words defined in signs.ts. A question
+ * describes a symptom if it contains all of the symptom's signs.
+ */
 import type { Sign } from './signs.ts';
 
 type Symptom = readonly [signs: readonly Sign[], entries: readonly string[]];
@@ -9,7 +13,10 @@ const NO_MAJORITY = ['question/odd-count', 'question/lost-quorum', 'question/rep
 const RACE = ['question/double-spend', 'system/irctc', 'system/flipkart'];
 const LOCK = ['question/lock-holders'];
 
-/** Each has the keys of the entries that explain it, with the likeliest cause first. */
+/**
+ * The symptoms, each as its signs and the keys of the search entries that explain it, with the
+ * likeliest cause first.
+ */
 // prettier-ignore
 export const SYMPTOMS: readonly Symptom[] = [
   // Reads

@@ -1,24 +1,36 @@
 /**
- * Recognizes the symptom that a question describes. Somebody with a fault seldom knows its name, and the words of
- * “my update is gone after a refresh” mean little one by one. So a symptom is a combination of signs, in any order
- * and in any of the three languages.
+ * Recognizes the symptom that a search question describes.
+ *
+ * Somebody who has a problem seldom knows its technical name, and the words of “my update is gone
+ * after a refresh” mean little one by one. So this module first detects signs, such as "something
+ * was saved" or "it is not seen", from the cue words in signs.ts. A symptom (see list.ts) is a
+ * combination of signs, which may appear in any order and in any of the three languages.
  */
 import { isConcept, stemOf, wordsOf } from '../match/terms.ts';
 import { SYMPTOMS } from './list.ts';
 import { OTHER_SUBJECTS, SIGNS } from './signs.ts';
 import type { Sign } from './signs.ts';
 
-/** English negates the words that follow. `t` ends “can’t” and its like. */
+/**
+ * English negations, which apply to the words that follow them. `t` is what remains of “can’t” or
+ * “doesn’t” after splitting at the apostrophe.
+ */
 const NEGATIONS = new Set(wordsOf('no not t never cannot cant dont doesnt didnt isnt wont unable'));
-/** Hindi puts its negation on either side of the verb. */
+/** Hindi negations, which may come before or after the verb that they negate. */
 const HINDI_NEGATIONS = new Set(wordsOf('nahi nahin nhi नहीं'));
-/** In words, as in “may not be visible”. */
+/** How many words after a negation count as negated, as in “may not be visible”. */
 const NEGATION_REACH = 3;
 
-/** Each further entry of a symptom counts this much of the one before it. */
+/**
+ * The factor by which the weight falls from each entry in a symptom's list of explanations to the
+ * next.
+ */
 const DECAY = 0.7;
 
-/** The spaces at both ends let `includes` match whole words only. */
+/**
+ * Joins the stems of the words, with a space at both ends so that `includes` matches whole words
+ * only.
+ */
 const phraseOf = (words: readonly string[]): string => ` ${words.map(stemOf).join(' ')} `;
 
 export interface Question {
@@ -26,7 +38,10 @@ export interface Question {
   readonly terms: readonly string[];
 }
 
-/** Returns a test for whether a question has any of the comma-separated cues. */
+/**
+ * Returns a predicate for whether a question contains any of the comma-separated cues. signs.ts
+ * describes their syntax.
+ */
 function testFor(list: string): (question: Question) => boolean {
   const cues = list.split(/,\s+/);
   const concepts = cues.filter(isConcept);
@@ -43,7 +58,10 @@ function testFor(list: string): (question: Question) => boolean {
     words.some((_, at) => hasAny(negated, negatedBy(words, at)));
 }
 
-/** The words that the one at `at` negates, if it is a negation. */
+/**
+ * Returns the words that are negated by the word at index `at`, or an empty list if that word is
+ * not a negation.
+ */
 function negatedBy(words: readonly string[], at: number): readonly string[] {
   const end = at + 1 + NEGATION_REACH;
   if (NEGATIONS.has(words[at]!)) return words.slice(at + 1, end);
@@ -54,18 +72,28 @@ const SIGN_TESTS = Object.entries(SIGNS).map(
   ([sign, cues]) => [sign as Sign, testFor(cues)] as const,
 );
 
-/** Spelling must not correct these into other words. */
+/**
+ * All words that occur in cues. The spelling corrector must treat them as known, so that it does
+ * not change them.
+ */
 export const SIGN_WORDS = wordsOf([...Object.values(SIGNS), OTHER_SUBJECTS].join(' '));
 
+/**
+ * Returns whether the question mentions a subject that the app does not cover, such as deadlocks or
+ * TLS.
+ */
 export const namesOtherSubject = testFor(OTHER_SUBJECTS);
 
-/** The keys of the entries that explain the question's symptoms, each with the number of signs that point to it. */
+/**
+ * Returns the keys of the search entries that explain the question's symptoms, each with a weight.
+ * The weight is the number of signs in the symptom, reduced for less likely causes.
+ */
 export function explanationsOf(question: Question): Map<string, number> {
   const shown = new Set(SIGN_TESTS.filter(([, test]) => test(question)).map(([sign]) => sign));
   const evidence = new Map<string, number>();
   for (const [signs, entries] of SYMPTOMS) {
     if (!signs.every((sign) => shown.has(sign))) continue;
-    // A sign that makes a symptom by itself says as much as two others.
+    // A symptom with a single sign is very specific, so weigh it like a symptom with two signs.
     const strength = Math.max(2, signs.length);
     for (const [place, key] of entries.entries())
       evidence.set(key, Math.max(evidence.get(key) ?? 0, strength * DECAY ** place));

@@ -1,20 +1,24 @@
 /**
- * The things that somebody notices, each with the words that say so in English, Hinglish and Hindi. Unlike concepts,
- * signs may share words, and may use stop words. Words match by their stems, so regular endings need not be listed. Beware
- * of a word that shares its stem with a common one, as “note” does with “not”.
+ * The signs from which the search recognizes a symptom. A sign is one thing that a user has
+ * noticed, such as "something was saved" or "it happened twice". Each sign lists its
+ * comma-separated cue words in English, Hinglish and Hindi.
  *
- * `#name` stands for every word of that concept. `!word` counts only beside a negation, as in “isn’t visible” or
- * “dikh nahi raha”.
+ * Unlike the concepts in match/concepts.ts, signs may share words, and may use stop words. Words
+ * match by their stems, so regular endings need not be listed. Avoid a word that has the same stem
+ * as a common word, as “note” and “not” do.
+ *
+ * `#name` matches every synonym of the concept `name`. `!word` matches only near a negation, as in
+ * “isn’t visible” or “dikh nahi raha”.
  */
 
 // prettier-ignore
 export const SIGNS = {
-  // What was done
+  // Signs for what the user did
   saved: '#write, #read your writes, save, put, post, create, added, set, upload, submit, change, commit, stored, publish, delete, register, signup, badla, badli, banaya, daala, सेव, बदला, बदली, बदलने, बनाया, डाला, पोस्ट, sign up, creation, deletion, upsert, index, remove, produce, putting, setting',
   action: '#payment, #write, #booking, #transaction, #counter, order, message, request, event, job, task, email, record, row, process, execute, apply, sent, deliver, create, bill, purchase, command, reply, ऑर्डर, मैसेज, रिक्वेस्ट, webhook, notification, item, document, entry, consume, receive, run, trigger, call',
   paying: '#payment, #unified payments interface, deduct, checkout, refund, billed',
 
-  // What was seen
+  // Signs for what the user observed
   unseen: '#stale, #old, 404, not found, notfound, null, nil, empty, missing, gone, invisible, disappear, revert, no rows, no results, gayab, ग़ायब, !see, !seen, !show, !visible, !find, !appear, !reflect, !there, !exist, !readable, !updated, !dikh, !dikha, !dikhta, !dikhti, !mil, !mila, !milta, !दिख, !मिल, no such, still show, still see, still return, still there, still exist, still get, still appear, still visible, still listed, nothing, unknown, !available, !returned, !listed, !present, !retrieve, !fetch, !get, !read, !included',
   behind: '#stale, out of sync, !sync, !catch, !caught, !replicate, !receive, !updated, peeche, पीछे, fewer, delay, resync, desync, backlog, !replicating, !applied, !propagate, !have',
   vanished: '#lost, #rollback, gone, missing, erase, empty, reset, ud gaya, ud gaye, chala gaya, mit gaya, उड़, मिट, चला गया, !have, !there, !exist, !contain, !saved, !persisted, truncate, dropped, purge, nowhere, !find, !found',
@@ -39,7 +43,7 @@ export const SIGNS = {
   suspected: 'marked, declared, considered, detected as, reported as, evicted, kicked, suspect, false positive, maan liya, मान लिया, flagged, see each other as, sees as, seen as, shown as, thinks, falsely, false alarm, healthy',
   cascading: 'retry storm, cascade, thundering herd, snowball',
 
-  // When
+  // Signs for when, or in which circumstances, the problem occurred
   soon: '#read your writes, immediately, immediate, right after, just, straight, right away, instantly, shortly, refresh, reload, redirect, sleep, few seconds, newly, sometimes, occasionally, intermittent, turant, abhi, तुरंत, अभी, रिफ़्रेश, रीफ़्रेश, after, until, while, wait, delay, later, back to back, ke baad, बाद',
   often: 'frequent, leader switch, leadership switch, constant, keeps, keep, often, repeated, continuous, flap, churn, unstable, instability, storm, endless, loop, too many, all the time, every few, random, unexpected, spurious, unnecessary, baar baar, बार बार',
   together: '#concurrent, each other, two users, two people, two clients, two requests, the other, multiple users, another user, other user, do log, दो लोग, contention, under load, threads, workers, two withdrawals, two transactions, two updates, two writes, two customers, two processes',
@@ -53,7 +57,7 @@ export const SIGNS = {
   expired: 'expire, ttl, pause, gc, #lease, एक्सपायर',
   further: '#region, #quorum, #asynchronous, #linearizable, adding, more node, more replica, more member, grow, scale, cluster, single node, multi region, cross region, replication, wan',
 
-  // What it happened to
+  // Signs for what was affected
   value: '#read, value, data, result, count, row, record, key, balance, number, document, response, status, डेटा, बैलेंस, वैल्यू, नतीजा',
   machine: '#replica, #follower, #leader, #odd, #region, cluster, pod, broker, क्लस्टर',
   follower: '#follower, replica, रेप्लिका',
@@ -74,7 +78,10 @@ export const SIGNS = {
 
 export type Sign = keyof typeof SIGNS;
 
-/** Neighbouring subjects, which people ask about in our words, but on which the app has nothing. */
+/**
+ * Cue words for related subjects that the app does not cover. Questions about them use much of the
+ * app's vocabulary, so they would otherwise seem to be answered.
+ */
 export const OTHER_SUBJECTS = `deadlock, oom, oomkilled, out of memory, memory leak, memory usage, memory exhausted, heap,
   cpu, disk full, disk space, disk usage, no space, bloat, vacuum, tombstone, resurrect, mysqldump,
   authentication, authorization, password, permission, access denied, oauth, ssl, tls, certificate, cors, dns,

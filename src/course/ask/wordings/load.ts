@@ -1,4 +1,7 @@
-/** Other ways to ask for an entry, by its key. They are searched but never shown, so they keep askers' spellings. */
+/**
+ * Loads alternative phrasings for search entries, by entry key. They are indexed but never
+ * displayed, so they keep the informal spellings that users type.
+ */
 import type { Language } from '../../../ui/text/load.ts';
 
 type Wordings = Readonly<Record<string, readonly string[]>>;

@@ -1,4 +1,7 @@
-/** Gives the build's thread a document. React looks for one as it loads, so import this first. */
+/**
+ * Installs a simulated DOM as globals, so that the build can prerender the essay's figures in
+ * Node.js. Import this module first, because React checks for a document when it loads.
+ */
 import { Window } from 'happy-dom';
 
 const window = new Window();
@@ -22,13 +25,17 @@ for (const name of NAMES) {
   Object.assign(globalThis, { [name]: isMethod ? value.bind(window) : value });
 }
 
-// Messages are painted on a canvas, which a still does not have.
+// Disable animation frames. They only paint the moving messages on a canvas, which a prerendered
+// figure does not include.
 Object.assign(globalThis, {
   requestAnimationFrame: () => 0,
   cancelAnimationFrame: () => undefined,
 });
 
-/** Nothing is laid out here, so whatever measures itself gets this size. */
+/**
+ * The size, in px, that every element reports as its `clientWidth` and `clientHeight`. The
+ * simulated DOM does no layout, so the prerenderer sets this before it renders a figure.
+ */
 export const measured = { width: 0, height: 0 };
 
 Object.defineProperties(window.HTMLElement.prototype, {

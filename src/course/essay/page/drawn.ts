@@ -1,4 +1,7 @@
-/** True once the figure inside `box` has drawn its run. */
+/**
+ * Returns whether the figure inside `box` has rendered its map or interactive diagram, and is no
+ * longer loading.
+ */
 export const isDrawn = (box: Element): boolean =>
   box.querySelector('.map-sign, .dial') !== null &&
   box.querySelector('[aria-busy="true"]') === null;

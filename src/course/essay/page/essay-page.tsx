@@ -1,4 +1,7 @@
-/** The body of the essay's own page, which is only ever rendered by the build. */
+/**
+ * The body of the standalone essay page. It is only rendered to static HTML by the build, never in
+ * the browser.
+ */
 import type { ComponentProps } from 'react';
 import type { Messages } from '../../../ui/text/en.ts';
 import { rupees } from '../../../ui/text/format.ts';
@@ -33,7 +36,10 @@ export function EssayPage({ words, language, ...props }: Props) {
                 hrefLang={id}
                 aria-current={id === language ? 'page' : undefined}
               >
-                {/* Elsewhere the Devanagari name would need its whole font. */}
+                {/*
+                 * On the other languages' pages, write "Hindi" in Latin letters, so that they need
+                 * not download the Devanagari font.
+                 */}
                 {id === 'hi' && language !== 'hi' ? HINDI : name}
               </a>
             ))}

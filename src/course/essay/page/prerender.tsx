@@ -1,4 +1,12 @@
-/** Renders the essay's pages for the build. Each still is the live figure itself, run here until it stands still. */
+/**
+ * Renders the standalone essay pages to static HTML at build time.
+ *
+ * Each figure gets a "still": a static picture that is shown until the interactive figure has
+ * loaded, and to readers without JavaScript. To make a still, the real figure component is rendered
+ * in a simulated DOM (dom.ts), with the simulation worker running on the same thread. Frames are
+ * advanced by hand until the markup stops changing, and the interactive parts are then stripped
+ * from a copy.
+ */
 import { measured } from './dom.ts';
 import '../../content/systems/index.ts';
 import type { ReactNode } from 'react';
@@ -23,15 +31,22 @@ import { isDrawn } from './drawn.ts';
 import { EssayPage } from './essay-page.tsx';
 import { SILENT } from '../../../ui/kit/announced.ts';
 
-/** The size of a figure's picture, in px, in the full column and on a phone. */
+/** The size of a figure's picture in px, at the full column width and on a phone. */
 const SIZES = { wide: { width: 678, height: 415 }, narrow: { width: 360, height: 289 } };
 
-/** A figure is finished when this many frames in a row change nothing. */
+/**
+ * A figure counts as fully rendered when its markup has not changed for this many consecutive
+ * frames.
+ */
 const QUIET_FRAMES = 4;
-const MOST_FRAMES = 2000;
+const MAX_FRAMES = 2000;
 
 const ticks = new Set<(elapsedMs: number) => void>();
-const mail: (() => void)[] = [];
+/**
+ * The queue of pending messages to and from the in-process worker, and of the worker's deferred
+ * work.
+ */
+const pendingTasks: (() => void)[] = [];
 
 const ports: FigurePorts = {
   reducedMotion: false,
@@ -40,24 +55,25 @@ const ports: FigurePorts = {
     return () => ticks.delete(tick);
   },
   openChannel: (onMessage) => {
-    const hear = serve({
+    const sendToWorker = serve({
       createSimulation,
       wallMs: () => 0,
-      post: (message) => mail.push(() => onMessage(message)),
-      defer: (work) => mail.push(work),
+      post: (message) => pendingTasks.push(() => onMessage(message)),
+      defer: (work) => pendingTasks.push(work),
       loadQueryRunner: (then) => then(QueryRunner),
     });
-    return { post: (message) => mail.push(() => hear(message)), close: () => mail.splice(0) };
+    return { post: (message) => pendingTasks.push(() => sendToWorker(message)), close: () => pendingTasks.splice(0) };
   },
 };
 
+/** Advances frames and delivers worker messages until the figure in `box` stops changing. */
 async function settle(box: Element, address: string): Promise<void> {
   let before = '';
   let quiet = 0;
   for (let frame = 0; quiet < QUIET_FRAMES; frame++) {
-    if (frame > MOST_FRAMES) throw new Error(`no picture of ${address}: ${box.textContent}`);
+    if (frame > MAX_FRAMES) throw new Error(`no picture of ${address}: ${box.textContent}`);
     for (const tick of ticks) tick(16);
-    while (mail.length > 0) mail.shift()!();
+    while (pendingTasks.length > 0) pendingTasks.shift()!();
     // oxlint-disable-next-line no-await-in-loop
     await new Promise((resolve) => setTimeout(resolve));
     quiet = isDrawn(box) && box.innerHTML === before ? quiet + 1 : 0;
@@ -65,8 +81,8 @@ async function settle(box: Element, address: string): Promise<void> {
   }
 }
 
-/** Takes from a picture what only a script could serve. */
-function freeze(box: Element): void {
+/** Removes the elements and attributes of a figure that work only with JavaScript. */
+function stripInteractivity(box: Element): void {
   for (const part of box.querySelectorAll(
     'canvas, .map-probe, .map-hit, .map-sheath, .map-sheath-gap, .map-sign-hit, .map-focus-ring',
   ))
@@ -78,14 +94,14 @@ function freeze(box: Element): void {
   }
   for (const layer of box.querySelectorAll('svg.map-layer'))
     layer.removeAttribute('preserveAspectRatio');
-  // A still's cable cannot be cut.
+  // A cable in a static picture cannot be cut, so do not expose it as a control.
   for (const cable of box.querySelectorAll('.map-cable')) {
     cable.removeAttribute('role');
     cable.removeAttribute('aria-label');
   }
 }
 
-async function stillOf(host: FigureHost, address: string) {
+async function renderStill(host: FigureHost, address: string) {
   const box = document.body.appendChild(document.createElement('div'));
   const root = createRoot(box);
   root.render(<Figure host={host} address={address} />);
@@ -93,17 +109,20 @@ async function stillOf(host: FigureHost, address: string) {
   const copy = box.cloneNode(true) as Element;
   root.unmount();
   box.remove();
-  freeze(copy);
+  stripInteractivity(copy);
   return copy.innerHTML;
 }
 
-/** A map is laid out by script, so it needs a still for each width. */
+/**
+ * Renders a static picture of a map for each width in `SIZES`. One picture is not enough, because a
+ * map is laid out by JavaScript rather than CSS.
+ */
 async function mapStills(host: FigureHost, address: string) {
   const stills: ReactNode[] = [];
   for (const [width, size] of Object.entries(SIZES)) {
     Object.assign(measured, size);
     // oxlint-disable-next-line no-await-in-loop
-    const markup = { __html: await stillOf(host, address) };
+    const markup = { __html: await renderStill(host, address) };
     stills.push(
       <div
         key={width}
@@ -118,7 +137,11 @@ async function mapStills(host: FigureHost, address: string) {
 
 const tables: Partial<Record<DialId, DialTable>> = {};
 
-/** A dial that opens before its point is made has a second still, for paper and for readers without JavaScript. */
+/**
+ * Renders the static pictures of a dial (a figure with a slider). If the dial's initial position
+ * does not yet show the point that the text makes, a second picture shows the position that does,
+ * for print and for readers without JavaScript.
+ */
 function dialStills(host: FigureHost, id: DialId) {
   const table = (tables[id] ??= measureDial(id));
   return [...new Set([DIALS[id].printed, 0])].map((stop) => (
@@ -130,7 +153,7 @@ function dialStills(host: FigureHost, id: DialId) {
   ));
 }
 
-async function pageOf(language: Language) {
+async function renderPage(language: Language) {
   const text = await loadEssayText(language);
   const host = await loadFigureHost(language, ports, '../../../ui/shell/');
   const stills = new Map<string, ReactNode>();
@@ -160,5 +183,5 @@ async function pageOf(language: Language) {
 }
 
 export async function essayPages() {
-  return [await pageOf('en'), await pageOf('hi-Latn'), await pageOf('hi')];
+  return [await renderPage('en'), await renderPage('hi-Latn'), await renderPage('hi')];
 }

@@ -1,4 +1,11 @@
-/** Brings the figures of the essay's page to life, each when it comes near. */
+/**
+ * Makes the figures of the standalone essay page interactive.
+ *
+ * The page is prerendered with a static picture (a "still") of each figure. When a figure comes
+ * near the viewport, the live figure is rendered in the same place, and the still is removed once
+ * the live figure has been drawn. Clicks and slider changes that the reader has already made on the
+ * still are replayed on the live figure.
+ */
 import { createRoot } from 'react-dom/client';
 import { browserFigurePorts } from '../../figure/run/browser-ports.ts';
 import type { EssayFigure } from '../../figure/run/essay-runs.ts';
@@ -12,15 +19,20 @@ import { attachAnnouncer } from '../../../ui/shell/access/announcer.ts';
 
 const CONTROLS = 'button, a, input';
 
-function repeatOn(live: HTMLElement, still: HTMLElement): void {
+/** Replays a click or a slider change from a control of the still on the matching live control. */
+function replayInput(live: HTMLElement, still: HTMLElement): void {
   if (!(still instanceof HTMLInputElement)) return live.click();
-  // React watches writes to `value`, and would take the event for one that changes nothing.
+  // Set `valueAsNumber` rather than `value`. React tracks writes to `value`, and would then ignore
+  // the input event as unchanged.
   (live as HTMLInputElement).valueAsNumber = still.valueAsNumber;
   live.dispatchEvent(new Event('input', { bubbles: true }));
 }
 
-/** The live figure takes over the still's focus, and the input that came too early, in its order. */
-function swap(figure: HTMLElement, live: HTMLElement): void {
+/**
+ * Removes a figure's stills. The focus moves to the matching live control, and any input on the
+ * stills is replayed in its original order.
+ */
+function replaceStills(figure: HTMLElement, live: HTMLElement): void {
   const stills = [...figure.querySelectorAll('.essay-still')];
   const controls = live.querySelectorAll<HTMLElement>(CONTROLS);
   const pairs = stills.flatMap((still) =>
@@ -34,22 +46,26 @@ function swap(figure: HTMLElement, live: HTMLElement): void {
   for (const still of stills) still.remove();
   focused?.after?.focus({ preventScroll: true });
   for (const { before, after, order } of pairs.toSorted((a, b) => a.order - b.order))
-    if (after && order > 0) repeatOn(after, before);
+    if (after && order > 0) replayInput(after, before);
 }
 
-function wake(live: HTMLElement, shown: EssayFigure, host: FigureHost): void {
-  // If the run cannot be simulated, the still stays.
+function mountLiveFigure(live: HTMLElement, shown: EssayFigure, host: FigureHost): void {
+  // Replace the still only once the live figure is drawn. If the simulation fails, the figure keeps
+  // showing its static picture.
   const drawing = new MutationObserver(() => {
     if (!isDrawn(live)) return;
     drawing.disconnect();
-    // The map places its labels in a task of its own.
-    requestAnimationFrame(() => requestAnimationFrame(() => swap(live.parentElement!, live)));
+    // Wait two frames, because the map positions its labels in a separate task.
+    requestAnimationFrame(() => requestAnimationFrame(() => replaceStills(live.parentElement!, live)));
   });
   drawing.observe(live, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
   createRoot(live).render(<LiveFigure host={host} figure={shown} />);
 }
 
-/** The page has only the styles of its stills. A stylesheet that fails is fetched again by stylesheets.ts. */
+/**
+ * Loads the full stylesheet, since the page inlines only the styles that the stills need. If the
+ * download fails, stylesheets.ts retries it.
+ */
 async function loadStyles(): Promise<void> {
   const link = document.createElement('link');
   Object.assign(link, { rel: 'stylesheet', href: document.documentElement.dataset['essay'] });
@@ -68,9 +84,11 @@ export async function wakeFigures(): Promise<void> {
   const figures = places.map(({ dataset }) => JSON.parse(dataset['figure']!) as EssayFigure);
   for (const [index, live] of places.entries())
     whenNear(live, () => {
-      // A phone needs seconds to measure a dial, so the next one is measured while this one is read.
+      // Start computing the results of this figure and of the next one, if they are dials (figures
+      // with a slider). A phone needs seconds to simulate all positions of a dial, so this hides
+      // the wait behind the reading time.
       for (const figure of figures.slice(index, index + 2))
         if ('dial' in figure) void host.tables(figure.dial);
-      wake(live, figures[index]!, host);
+      mountLiveFigure(live, figures[index]!, host);
     });
 }

@@ -1,7 +1,13 @@
 /**
- * The essay. In a paragraph, `**bold**`, `[text](address)` and `{asha|Asha}`, which looks like that person or side on the
- * map. A paragraph that starts with `C: `, `A: ` or `P: ` is that letter's definition, and one with `> ` a
- * conclusion. test/course/essay/essay.test.ts checks every number against its figure's run.
+ * The English text of the essay. Paragraphs may use this markup:
+ * - `**bold**` and `[text](address)`, as in Markdown.
+ * - `{asha|Asha}` shows the name "Asha" in the style that the person or partition side `asha` has
+ *   on the map.
+ * - A paragraph that starts with `C: `, `A: ` or `P: ` is the definition of that letter of CAP.
+ * - A paragraph that starts with `> ` is a conclusion.
+ *
+ * test/course/essay/essay.test.ts checks every number in the text against the simulation of its
+ * figure.
  */
 export const en = {
   title: 'Refuse, or answer?',

@@ -3,12 +3,16 @@ import type { DialResult } from '../../model.ts';
 import type { Dial, Outcome } from './dial.ts';
 import { Marked } from './frame.tsx';
 
-/** An axis of a few named values. With `outcome` the buttons are its track, and each shows its outcome once tried. */
+/**
+ * A row of buttons that selects the value of one parameter (`axis`) of an interactive figure. If
+ * `outcome` is given, each button also shows the outcome of its value once the reader has tried
+ * that value.
+ */
 export function Choice(props: {
   readonly dial: Dial;
   readonly axis: string;
   readonly label: string;
-  /** A value without a name has no button. */
+  /** The button label for each value. A value that is not listed gets no button. */
   readonly names: Readonly<Record<string, string>>;
   readonly outcome?: (results: readonly DialResult[]) => Outcome;
 }) {

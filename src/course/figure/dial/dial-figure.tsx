@@ -1,4 +1,8 @@
-/** A figure with a control for a value of its run. It fills a `.run-figure`. */
+/**
+ * Renders a dial: a figure in which the reader changes a parameter of a run with a slider or
+ * buttons. The results of all positions are simulated in advance, so moving the control only looks
+ * them up in a table. A dial must be placed inside a `.run-figure` element, which it fills.
+ */
 import { useEffect, useState } from 'react';
 import type { ComponentType } from 'react';
 import { DIALS, dialKey } from '../../content/dials/dials.ts';
@@ -30,12 +34,22 @@ const VIEWS: { readonly [Id in DialId]: ComponentType<ViewProps<Id>> } = {
 
 interface Props {
   readonly host: DialHost;
-  /** Another dial needs another `key`. */
+  /**
+   * The dial to show. If it can change, the caller must also change the component's `key` to reset
+   * the state.
+   */
   readonly id: DialId;
-  /** An index into the dial's stops. The dial goes there whenever this changes. */
+  /**
+   * An index into the dial's preset positions (`stops`). The dial moves to that position whenever
+   * this prop changes.
+   */
   readonly stop?: number;
 }
 
+/**
+ * Renders a dial from its precomputed table of results. With `isPrinted`, all preset positions
+ * count as tried, so that their outcomes are visible on paper.
+ */
 export function MeasuredDial({
   host,
   id,
@@ -47,7 +61,7 @@ export function MeasuredDial({
   const [state, setState] = useState({
     start,
     position: start,
-    tried: new Set((isPrinted ? DIALS[id].stops : [start]).map((one) => dialKey(id, one))),
+    tried: new Set((isPrinted ? DIALS[id].stops : [start]).map((preset) => dialKey(id, preset))),
   });
   const move = (change: AnyDialPosition) =>
     setState((before) => {
@@ -69,6 +83,10 @@ export function MeasuredDial({
   return <View dial={dial} />;
 }
 
+/**
+ * Renders a dial once its table of results has been computed, and a waiting or error message until
+ * then.
+ */
 export function DialFigure(props: Props) {
   const { id } = props;
   const { tables, text, dialText } = props.host;

@@ -1,4 +1,8 @@
-/** What a dial's view is given. All of it belongs to one position, so no picture can mix two. */
+/**
+ * Types for the views of dials. A dial is a figure in which the reader changes the parameters of a
+ * run, and a position is one value for each parameter. A view receives the position and its
+ * precomputed results in one object, so it cannot mix the results of two positions.
+ */
 import type { AnyDialPosition, DialId, DialPosition } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
 import type { Grade } from '../../../ui/wording/figures.ts';
@@ -9,7 +13,7 @@ export interface Dial {
   readonly host: DialHost;
   readonly position: AnyDialPosition;
   readonly results: readonly DialResult[];
-  /** The results at the position that `change` would lead to. */
+  /** Returns the results at the position that `change` would lead to, without moving the dial. */
   readonly resultsAt: (change: AnyDialPosition) => readonly DialResult[];
   readonly hasTried: (change: AnyDialPosition) => boolean;
   readonly move: (change: AnyDialPosition) => void;
@@ -19,6 +23,9 @@ export interface ViewProps<Id extends DialId> {
   readonly dial: Dial & { readonly position: DialPosition<Id> };
 }
 
+/**
+ * A short verdict to display, such as "Linearizable", with the grade that sets its colour and icon.
+ */
 export interface Outcome {
   readonly grade: Grade;
   readonly text: string;

@@ -1,4 +1,8 @@
-/** The cables are stretched under both protocols at once. The charts are the track. */
+/**
+ * An interactive figure in which a slider sets the network delay between replicas. For two
+ * protocols side by side, a chart plots how long a write waits and how long reads can be stale at
+ * every delay.
+ */
 import { DIALS } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
 import { shortTime } from '../../../ui/text/format.ts';
@@ -11,7 +15,11 @@ import { Slider } from './slider.tsx';
 const CABLES = DIALS.distance.axes.cable;
 const COSTS = ['wait', 'stale'] as const;
 
-/** Asha reads at the last moment that could be stale, so her read's time gives the window if the checker blames it. */
+/**
+ * Returns how long the write waited and how long reads could be stale, in microseconds. Asha's read
+ * is timed at the last moment at which it could be stale. So if the checker flags that read, the
+ * time from the end of the write to the read is the staleness window.
+ */
 function costsOf(result: DialResult) {
   const payment = requestOf(result, 'ravi');
   const read = requestOf(result, 'asha');
@@ -24,7 +32,7 @@ function costsOf(result: DialResult) {
 export function Distance({ dial }: ViewProps<'distance'>) {
   const { distance: text, protocols } = dial.host.dialText;
   const { cable } = dial.position;
-  const all = CABLES.map((each) => dial.resultsAt({ cable: each }).map(costsOf));
+  const all = CABLES.map((delay) => dial.resultsAt({ cable: delay }).map(costsOf));
   const most = Math.max(...all.flat().flatMap(({ wait, stale }) => [wait, stale]));
   const x = (millis: number) => percent(millis / CABLES.at(-1)!);
   const y = (micros: number) => percent(1 - micros / most);
@@ -65,7 +73,7 @@ export function Distance({ dial }: ViewProps<'distance'>) {
                     <svg viewBox={`0 0 ${CABLES.at(-1)} 100`} preserveAspectRatio="none">
                       <polyline
                         points={CABLES.map(
-                          (each, at) => `${each},${Number.parseFloat(y(all[at]![index]![cost]))}`,
+                          (delay, at) => `${delay},${Number.parseFloat(y(all[at]![index]![cost]))}`,
                         ).join(' ')}
                       />
                     </svg>

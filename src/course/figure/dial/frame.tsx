@@ -1,4 +1,7 @@
-/** The parts that every dial has: a picture, one sentence, controls, verdicts and the way to its run. */
+/**
+ * The layout that all dials (figures with a slider or choice buttons) share: a picture, a
+ * one-sentence caption, controls, verdicts and a link that opens the run in the app.
+ */
 import type { ReactNode } from 'react';
 import type { DialResult } from '../../model.ts';
 import { runFragment } from '../run/essay-runs.ts';
@@ -19,7 +22,10 @@ export function OpenRun({ dial, result }: { readonly dial: Dial; readonly result
   return <OpenLink host={dial.host} fragment={runFragment(result.run, result.until)} />;
 }
 
-/** A dial with several runs puts each one's verdict and _Open_ beside its picture, and gives no `verdicts`. */
+/**
+ * Lays out a dial around its picture (`children`). A dial that shows several runs omits `verdicts`,
+ * and renders a verdict and an _Open_ link beside each run's picture instead.
+ */
 export function Frame(props: {
   readonly dial: Dial;
   readonly line: string;

@@ -1,4 +1,6 @@
-/** What a dial needs from the page that shows it. */
+/**
+ * The texts and services that a dial (a figure with a slider) needs from the page that contains it.
+ */
 import type { DialTables } from '../../lesson/dial-tables.ts';
 import { loadDashboard } from '../../../ui/meters/text/load.ts';
 import { loadWords } from '../../../ui/text/load.ts';
@@ -19,7 +21,7 @@ export async function loadDialTexts(language: Language) {
 }
 
 export interface DialHost extends Awaited<ReturnType<typeof loadDialTexts>> {
-  /** The app's address, to which _Open_ adds a fragment. */
+  /** The base URL of the app. The _Open_ link appends the run's URL fragment to it. */
   readonly siteUrl: string;
   readonly tables: DialTables;
 }

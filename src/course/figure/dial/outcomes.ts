@@ -1,4 +1,7 @@
-/** Reads a measured run, and names what became of its requests. */
+/**
+ * Helpers that look up requests and balances in the precomputed result of a dial (a figure with a
+ * slider), and turn them into the verdicts that the figure displays.
+ */
 import type { DialRequest, DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { resultName } from '../../../ui/text/scoreboard.ts';
@@ -27,7 +30,10 @@ export function outcomeOf({ words, text, dialText }: DialHost, request: DialRequ
   return { grade: isViolation ? 'bad' : 'good', text: replyText(request) };
 }
 
-/** The run is complete, so its verdict is final. It is green only if the settings give it in every run. */
+/**
+ * Returns the linearizability verdict, which is final because the run is complete. A linearizable
+ * run is graded as good (green) only if the settings guarantee linearizability in every run.
+ */
 export const consistencyOf = (
   { words }: DialHost,
   { isLinearizable, promisesLinearizability }: DialResult,
@@ -42,7 +48,10 @@ export const consistencyOf = (
 export const availabilityOf = ({ text }: DialHost, { isAvailable }: DialResult): Outcome =>
   isAvailable ? { grade: 'good', text: text.available } : { grade: 'bad', text: text.notAvailable };
 
-/** Which of CAP's two properties these runs gave up. */
+/**
+ * Returns a verdict that names which of C (consistency) and A (availability) were violated in any
+ * of the runs, or "C, A" if both held.
+ */
 export function lettersLost({ dialText }: DialHost, results: readonly DialResult[]): Outcome {
   const letters = [
     ...(results.every((result) => result.isLinearizable) ? [] : ['C']),

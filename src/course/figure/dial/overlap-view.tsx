@@ -1,4 +1,8 @@
-/** W and R are dragged over the replicas from opposite ends. The grid is the track of both. */
+/**
+ * An interactive figure about overlapping quorums. Two sliders set the write quorum W and the read
+ * quorum R from opposite ends of a row of replicas, and a grid shows the outcome of every
+ * combination.
+ */
 import { DIALS } from '../../content/dials/dials.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
@@ -10,7 +14,10 @@ import { Slider } from './slider.tsx';
 
 const LETTERS = { write: 'W', read: 'R' };
 
-/** The sliders do for a keyboard and a screen reader what a tap on a cell does. */
+/**
+ * The clickable grid of outcomes for each W and R. It is hidden from screen readers, because the
+ * sliders offer the same choices accessibly.
+ */
 function Grid({ dial }: ViewProps<'overlap'>) {
   return (
     <div className="dial-grid" aria-hidden="true">

@@ -1,4 +1,7 @@
-/** The reader is the cut-off replica of Gilbert and Lynch's proof, and must give one reply in both runs. */
+/**
+ * An interactive version of Gilbert and Lynch's proof of the CAP theorem. The reader plays the
+ * partitioned replica, which cannot tell two runs apart, and must choose a single reply for both.
+ */
 import { DIALS } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
@@ -8,6 +11,7 @@ import { Frame, Marked, OpenRun } from './frame.tsx';
 import { availabilityOf, consistencyOf, lettersLost, requestOf, replyText } from './outcomes.ts';
 import { RowNames, Timeline } from './timeline.tsx';
 
+/** The id of the replica that the reader plays. */
 const READER = 'nariman-point';
 const REPLIES = DIALS.proof.axes.reply.filter((reply) => reply !== 'none');
 

@@ -1,4 +1,7 @@
-/** The dials in which a read is dragged along the time axis. */
+/**
+ * The interactive figures in which the reader drags a read along the time axis, to see which value
+ * it returns.
+ */
 import { dialAxes } from '../../content/dials/dials.ts';
 import type { DialRequest } from '../../model.ts';
 import { duration, rupees } from '../../../ui/text/format.ts';
@@ -11,7 +14,11 @@ import { consistencyOf, openingBalance, outcomeOf, requestOf, replyText } from '
 import { Slider } from './slider.tsx';
 import { RowNames, Timeline } from './timeline.tsx';
 
-/** `announcing` is the request whose answer first tells anybody of the payment. The last of `readers` is dragged. */
+/**
+ * Renders a timeline with a slider that moves the read of the last client in `readers`.
+ * `announcing` is the first request whose response reveals the payment to a client. From its end
+ * onwards, the old balance is stale.
+ */
 function DraggedRead(props: {
   readonly dial: Dial;
   readonly readers: readonly string[];
@@ -35,7 +42,7 @@ function DraggedRead(props: {
         label={text.whenReads({ reader })}
         valueText={`${duration(read.start)}: ${outcomeOf(host, read).text}, ${consistencyOf(host, result).text}`}
         share={(1000 * (times[0]! + times.at(-1)!)) / span}
-        outcome={([one]) => outcomeOf(host, requestOf(one!, read.client))}
+        outcome={([candidate]) => outcomeOf(host, requestOf(candidate!, read.client))}
       >
         <Timeline host={host} result={result}>
           <div className="dial-since" style={{ left: percent(announcing.end / span) }}>

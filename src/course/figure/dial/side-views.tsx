@@ -1,4 +1,4 @@
-/** The two dials in which money is spent on both sides of a partition. */
+/** The two interactive figures in which money is spent on both sides of a network partition. */
 import type { DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { personName } from '../../../ui/text/names.ts';
@@ -70,8 +70,8 @@ export function Payments({ dial }: ViewProps<'payments'>) {
       <Sides
         dial={dial}
         renderControl={(client, requests) => {
-          const outcome = ([one]: readonly DialResult[]) =>
-            outcomeOf(host, requestOf(one!, client));
+          const outcome = ([result]: readonly DialResult[]) =>
+            outcomeOf(host, requestOf(result!, client));
           return (
             <Slider
               dial={dial}

@@ -1,4 +1,7 @@
-/** Both sides of a partition, each with its balance and its customer, above an account of the money. */
+/**
+ * Draws both sides of a network partition, each with its balance and its customer's requests. A bar
+ * below them compares the confirmed payments with the opening balance.
+ */
 import type { ReactNode } from 'react';
 import type { DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
@@ -13,14 +16,17 @@ const SIDES = [
   { side: 'south', client: 'asha', hosts: ['nariman-point', 'worli'] },
 ] as const;
 
-/** The most that the dials let both pay, in rupees. */
+/**
+ * The amount, in rupees, that fills the whole bar. It is the most that the two customers can pay in
+ * total.
+ */
 const SCALE = 800;
 
-const confirmedIn = ({ requests }: DialResult) =>
+const confirmedPayments = ({ requests }: DialResult) =>
   requests.filter((request) => request.amount > 0 && request.isConfirmed);
 
 export const paidIn = (result: DialResult): number =>
-  confirmedIn(result).reduce((sum, { amount }) => sum + amount, 0);
+  confirmedPayments(result).reduce((sum, { amount }) => sum + amount, 0);
 
 function Account({ dial: { host, results } }: { readonly dial: Dial }) {
   const result = results[0]!;
@@ -35,7 +41,7 @@ function Account({ dial: { host, results } }: { readonly dial: Dial }) {
       <small>{host.dialText.confirmedOf({ amount: rupees(opening) })}</small>
       <div>
         <i style={{ width: percent(opening / SCALE) }} />
-        {confirmedIn(result).map(({ client, amount, result: status }) => (
+        {confirmedPayments(result).map(({ client, amount, result: status }) => (
           <span
             key={client}
             data-client={client}

@@ -1,4 +1,7 @@
-/** An axis that is dragged. Its track shows the measured outcome of every value. */
+/**
+ * The slider for one parameter (`axis`) of an interactive figure. Its track can be coloured with
+ * the precomputed outcome of every value.
+ */
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import { dialAxes } from '../../content/dials/dials.ts';
@@ -8,32 +11,38 @@ import type { Dial, Outcome } from './dial.ts';
 import { Marked } from './frame.tsx';
 import { useDrag } from './use-drag.ts';
 
-/** Joins neighbours with the same outcome. */
-function stretchesOf(outcomes: readonly Outcome[]) {
-  const stretches: (Outcome & { length: number })[] = [];
+/**
+ * Merges consecutive equal outcomes into segments of the track. `length` is the number of values in
+ * a segment.
+ */
+function mergeIntoSegments(outcomes: readonly Outcome[]) {
+  const segments: (Outcome & { length: number })[] = [];
   for (const outcome of outcomes) {
-    const last = stretches.at(-1);
+    const last = segments.at(-1);
     if (last?.grade === outcome.grade && last.text === outcome.text) last.length += 1;
-    else stretches.push({ ...outcome, length: 1 });
+    else segments.push({ ...outcome, length: 1 });
   }
-  return stretches;
+  return segments;
 }
 
 export function Slider(props: {
   readonly dial: Dial;
   readonly axis: string;
   readonly label: string;
-  /** What a screen reader hears: the value and its outcome. */
+  /** The text for screen readers, which gives the current value and its outcome. */
   readonly valueText: string;
-  /** Without it the track is a plain rail, and the picture shows the outcomes. */
+  /**
+   * Returns the outcome to show on the track for the results of one value. If it is omitted, the
+   * track is plain.
+   */
   readonly outcome?: (results: readonly DialResult[]) => Outcome;
-  /** Labels each value, below the track. */
+  /** Returns the label to show below the track for a value. */
   readonly tick?: (value: number) => string;
-  /** The track's share of the width. */
+  /** The width of the track, as a fraction of the component's width. The default is 1. */
   readonly share?: number;
-  /** The values rise from right to left. */
+  /** Whether the values increase from right to left. */
   readonly isReversed?: boolean;
-  /** Drawn above the track. A drag on it counts too. */
+  /** Content to render above the track. Dragging on it also moves the slider. */
   readonly children?: ReactNode;
 }) {
   const { dial, axis, outcome, tick, share = 1, isReversed } = props;
@@ -44,7 +53,8 @@ export function Slider(props: {
     dial.move({ [axis]: values[Math.max(0, Math.min(values.length - 1, next))]! });
   const drag = useDrag((x) => {
     const { left, right, width } = input.current!.getBoundingClientRect();
-    // At a projector the arrow keys belong to the clicker.
+    // In presenter view, do not focus the slider, because it would capture the arrow keys that a
+    // presentation remote sends.
     if (!input.current!.closest('[data-room]')) input.current!.focus({ preventScroll: true });
     moveTo(Math.floor((values.length * (isReversed ? right - x : x - left)) / width));
   });
@@ -59,22 +69,25 @@ export function Slider(props: {
         style={{ width: percent(share) }}
       >
         <div className="dial-track" aria-hidden="true">
-          {stretchesOf(outcomes).map(({ length, ...stretch }, at) => (
+          {mergeIntoSegments(outcomes).map(({ length, ...segment }, at) => (
             <span
               key={at}
-              data-grade={stretch.grade}
+              data-grade={segment.grade}
               style={{ width: percent(length / values.length) }}
             >
-              <Marked {...stretch} />
+              <Marked {...segment} />
             </span>
           ))}
           {!outcome && <i style={{ width: place }} />}
         </div>
-        {/* The browser's own slider serves keyboards and screen readers, but would jump under a scrolling finger. */}
+        {/*
+         * The native range input serves keyboards and screen readers. Pointers are handled by
+         * `useDrag` instead, because the native input would jump when a finger scrolls over it.
+         */}
         <input
           ref={input}
           type="range"
-          // Right and Up raise the value, also where the picture grows to the left.
+          // The Right and Up keys always raise the value, even if the slider is drawn reversed.
           dir="ltr"
           max={values.length - 1}
           value={index}

@@ -1,4 +1,7 @@
-/** A dial's run as a space-time diagram, whose axis lines up with the slider below it. */
+/**
+ * Draws the run of an interactive figure as a space-time diagram, with a time axis that lines up
+ * with the slider below it.
+ */
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import type { Diagram } from '../../../engine/internal.ts';
@@ -13,7 +16,7 @@ import type { DialHost } from './host.ts';
 interface Props {
   readonly host: DialHost;
   readonly result: DialResult;
-  /** The replica whose part the reader plays. */
+  /** The id of the replica that the reader plays. Its row is labelled "You". */
   readonly reader?: string;
 }
 

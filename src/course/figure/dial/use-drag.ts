@@ -1,12 +1,14 @@
 import { useRef } from 'react';
 import type { PointerEvent } from 'react';
 
-/** How far, in px, a finger must move sideways before it drags. */
-const SLOP = 5;
+/** The horizontal distance, in px, that a finger must move before the gesture counts as a drag. */
+const MIN_DRAG_PX = 5;
 
 /**
- * Handlers that report a pointer's x. A finger counts only once it moves sideways or is lifted: until then it may be
- * scrolling the page, in which case the browser cancels it. The element needs `touch-action: pan-y`.
+ * Returns pointer event handlers that call `onDrag` with the pointer's x coordinate. A mouse is
+ * reported at once. A finger is reported only after it moves sideways or is lifted, because until
+ * then it may be scrolling the page, in which case the browser cancels the pointer. The element
+ * needs `touch-action: pan-y`.
  */
 export function useDrag(onDrag: (clientX: number) => void) {
   const press = useRef<{ x: number; y: number; isDragging: boolean } | null>(null);
@@ -16,7 +18,7 @@ export function useDrag(onDrag: (clientX: number) => void) {
       const { clientX: x, clientY: y } = event;
       press.current = { x, y, isDragging: event.pointerType === 'mouse' };
       event.currentTarget.setPointerCapture(event.pointerId);
-      // Otherwise the press would take the focus from the slider again.
+      // Prevent the default action of the press, which would move the focus away from the slider.
       event.preventDefault();
       if (press.current.isDragging) onDrag(x);
     },
@@ -24,7 +26,7 @@ export function useDrag(onDrag: (clientX: number) => void) {
       const start = press.current;
       if (!start || !isPrimary) return;
       start.isDragging ||=
-        Math.abs(clientX - start.x) > Math.max(SLOP, Math.abs(clientY - start.y));
+        Math.abs(clientX - start.x) > Math.max(MIN_DRAG_PX, Math.abs(clientY - start.y));
       if (start.isDragging) onDrag(clientX);
     },
     onPointerUp({ clientX, isPrimary }: PointerEvent) {

@@ -5,7 +5,10 @@ import type { FigurePorts } from './figure-run.ts';
 
 const openChannel = sharedChannel(openWorker);
 
-/** All figures of a document share one worker. */
+/**
+ * Returns the browser services that a figure needs. All figures in a document share one simulation
+ * worker.
+ */
 export const browserFigurePorts = (): FigurePorts => ({
   openChannel,
   everyFrame,

@@ -1,4 +1,7 @@
-/** The essay's figures: dials, and a map with an address that anybody's figure could have. */
+/**
+ * Defines the essay's figures. Most are dials (figures with a slider). One is a map, which is
+ * defined by an ordinary figure address like those that users embed in their own pages.
+ */
 import { ENGINE_REVISION, mumbai } from '../../../engine/internal.ts';
 import type { DialId } from '../../content/dials/dials.ts';
 import type { Intervention, Micros, Mode, Run } from '../../../engine/internal.ts';
@@ -47,7 +50,7 @@ const IN_THE_CUT = runOf('cp', [
   { ...reads('asha'), at: ms(3000) },
 ]);
 
-/** By section. */
+/** Returns the essay's figures, keyed by the id of their section. */
 export const essayFigures = () =>
   ({
     'one-copy': { dial: 'one-copy' },
@@ -63,6 +66,6 @@ export const essayFigures = () =>
     latency: { dial: 'distance' },
   }) satisfies Record<string, EssayFigure>;
 
-/** The fragment that opens a built-in system. */
+/** Returns the URL fragment that opens the built-in system with the given name. */
 export const systemFragment = (name: string): string =>
   runFragment(runOf(null, [], name), SCENARIO_OPENS_AT);

@@ -1,4 +1,11 @@
-/** The app behind one figure. It stores nothing, leaves the address alone, and comes to rest by itself. */
+/**
+ * The state and playback control behind one embedded figure.
+ *
+ * Each figure has its own instance of the app, which neither uses browser storage nor touches the
+ * URL. A figure shows either a plain run, which the reader can change, or the steps of a lesson,
+ * one per click. A run without background traffic pauses automatically once its last event has
+ * played out.
+ */
 import { createStore } from 'zustand/vanilla';
 import { protocolSourcesIn, playedInterventions } from '../../../engine/internal.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
@@ -26,7 +33,11 @@ export interface FigureContent {
   readonly lesson: Lesson | null;
 }
 
-/** A user's protocol runs only on a press in the playground, where it can be read first. */
+/**
+ * Decodes a figure's URL fragment. Returns 'damaged' if the link is invalid, and 'holdsCode' if it
+ * contains a user-written protocol. Such code may run only after an explicit click in the
+ * playground, where the user can read it first.
+ */
 export function readFigure(fragment: string): FigureContent | 'damaged' | 'holdsCode' {
   const opened = code.openFragment(fragment);
   if (!opened.ok) return 'damaged';
@@ -37,14 +48,17 @@ export function readFigure(fragment: string): FigureContent | 'damaged' | 'holds
   return parsed.ok ? { fragment, link, lesson: parsed.value } : 'damaged';
 }
 
-/** How long a run without traffic plays on after a request, and after a fault or repair, which may need an election. */
+/** How long a run without background traffic keeps playing after a request. */
 const AFTER_REQUEST: Micros = 200_000;
+/**
+ * How long such a run keeps playing after a fault or a repair. This leaves time for an election.
+ */
 const AFTER_FAULT: Micros = 1_500_000;
 
 export const isRequestOpen = ({ summary }: Pick<State, 'summary'>): boolean =>
   summary.phones.some(({ lastOperation }) => lastOperation?.outcome === null);
 
-/** True if nothing more will happen unless the reader acts. */
+/** Returns true if nothing more will happen in the run unless the reader acts. */
 export function isAtRest(state: State): boolean {
   if (state.guided || hasTraffic(state) || isRequestOpen(state)) return false;
   if (state.seekStatus !== null || state.summary.time === 0) return false;
@@ -67,9 +81,14 @@ export class FigureRun {
   readonly app: App;
   readonly link: LinkContent;
   readonly lesson: Lesson | null;
-  /** The indexes of the lesson's steps that the figure plays. Tasks are left to the full page. */
+  /**
+   * The indexes of the lesson steps that the figure plays. Exercises are skipped, since they need
+   * the full app.
+   */
   readonly stepIndexes: readonly number[];
-  /** What the lesson's captions and drawings are made from. */
+  /**
+   * The simulated results of the lesson's steps so far, from which captions and drawings are built.
+   */
   readonly results = createStore<{ readonly steps: readonly StepResult[] }>(() => ({ steps: [] }));
   private readonly script: Script | null;
   private stopTask: (() => void) | null = null;
@@ -108,7 +127,10 @@ export class FigureRun {
     this.app.stop();
   }
 
-  /** Returns to the moment that the address names. A lesson's step is shown at its end. */
+  /**
+   * Returns to the run and time that the figure's link specifies. For a lesson, shows the end of
+   * the linked step.
+   */
   reset(): void {
     const { app, link, lesson, script, stepIndexes } = this;
     app.store.setState({ playing: false, lock: link.lock, title: link.title });
@@ -124,13 +146,19 @@ export class FigureRun {
     }
   }
 
-  /** Plays the step at `position` in `stepIndexes`, or shows its end if motion is unwanted. */
+  /**
+   * Plays the step at `position` in `stepIndexes`. If the user prefers reduced motion, jumps to the
+   * step's end instead.
+   */
   goTo(position: number): void {
     if (this.app.store.getState().reducedMotion) this.showStepEnd(position);
     else this.app.player.play(this.script!, position);
   }
 
-  /** Changes the run as the reader asks, which leaves a lesson's script, and plays what follows from it. */
+  /**
+   * Applies a change that the reader made, and plays its consequences. This stops any lesson that
+   * is playing.
+   */
   act(change: (actions: App['actions']) => void): void {
     const { player, actions } = this.app;
     player.stop();
@@ -138,18 +166,21 @@ export class FigureRun {
     actions.play(true);
   }
 
-  /** Shows the same moment under another mode, at once: a rewind would only hide the difference. */
+  /**
+   * Switches the replication mode and stays at the same time. There is no rewind animation, so that
+   * the reader can see the difference immediately.
+   */
   setMode(mode: Mode): void {
     const { store, actions } = this.app;
     const { run, savedTunableSettings, scenario, playhead } = store.getState();
     const next = code.switched(run, mode, savedTunableSettings, scenario.shown);
     actions.showRun(next.run, playhead);
     store.setState({ savedTunableSettings: next.savedTunableSettings });
-    // A request may take longer under this mode.
+    // Keep playing, because a request that had finished may still be pending in the new mode.
     if (!hasTraffic({ scenario })) actions.play(true);
   }
 
-  /** Plays on or, once all has happened, again from the first intervention. */
+  /** Resumes playback. If the run has already played out, restarts from its first intervention. */
   play(): void {
     const state = this.app.store.getState();
     this.replay(isAtRest(state) ? code.playbackStart(state) : state.playhead);
@@ -174,7 +205,8 @@ export class FigureRun {
     const steps = this.stepIndexes.map((stepIndex): Step => {
       const scene = scenes[stepIndex]!;
       const compiled = compileLessonStep({ lesson, stepIndex }, scene, 0);
-      // A figure asks nothing: each press plays one step.
+      // Drop the step's prompts and prediction question. In a figure, each click simply plays one
+      // step.
       const { prompt: _, promptOver: _over, question: _question, ...step } = compiled;
       return {
         ...step,

@@ -27,7 +27,10 @@ export function TalkIntro({ textContext }: LessonTextProps) {
   );
 }
 
-/** It repeats only what a talk of this length has shown. */
+/**
+ * The closing slide of a classroom talk. It lists only the terms that a talk of this length has
+ * covered.
+ */
 export function TalkSummary({
   textContext,
   minutes,

@@ -28,7 +28,10 @@ export function StepFigureView({
   const slowed = useApp(({ scenario }) => slowedCablesText(textContext.words, scenario));
   return (
     <figure className="figure">
-      {/* Each of a diagram's runs has its name above it. */}
+      {/*
+       * A space-time diagram already labels each of its runs, so its caption is shown only to
+       * screen readers.
+       */}
       <figcaption className={drawing.as === 'events' && runs.length > 0 ? 'sr-only' : undefined}>
         {linkTerms(
           lessonTextOf(textContext, lesson, step.figure?.title),
@@ -169,10 +172,17 @@ function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
   );
 }
 
-/** In µs. A quick run on its own must not fill the width. */
-const LEAST_BAR_SCALE = 75_000;
+/**
+ * The smallest latency, in µs, that a full-length bar may represent. It keeps a single fast run
+ * from filling the width and looking slow.
+ */
+const MIN_BAR_SCALE = 75_000;
 
-/** A built-in lesson leaves the anomalies and PACELC to the dials that follow. */
+/**
+ * Draws each run's median write latency as a bar. A user's own lesson that compares runs also shows
+ * anomaly counts and the PACELC formula. Built-in lessons omit those, because their later steps
+ * cover them with interactive figures.
+ */
 function Bars({
   textContext,
   rows,
@@ -181,7 +191,7 @@ function Bars({
 }: DrawingProps<'bars'> & { isBuiltIn: boolean }) {
   const showsBothCosts = rows.length > 1 && !isBuiltIn;
   const { figures: messages } = textContext.text;
-  const longest = Math.max(LEAST_BAR_SCALE, ...rows.map(({ p50 }) => p50));
+  const longest = Math.max(MIN_BAR_SCALE, ...rows.map(({ p50 }) => p50));
   return (
     <>
       {rows.map(({ p50, anomalies }, index) => (

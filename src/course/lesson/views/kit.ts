@@ -18,7 +18,8 @@ export interface LessonTextProps {
 export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
   const isAnswer = useApp(inAnswer);
-  // An answer stays on screen until the next lesson's picture is ready, so its words must stay too.
+  // Once the texts of the answers to common questions were needed, keep using them. An answer's
+  // scene stays on screen until the next lesson has rendered, and still needs its captions.
   const [hasAnswers, setHasAnswers] = useState(isAnswer);
   if (isAnswer && !hasAnswers) setHasAnswers(true);
   const loaded = usePanelChunk(hasAnswers ? loadLearnWithAnswers : loadLearn);
@@ -30,12 +31,15 @@ export const useLessons = () => lessonsOf(useShell().app);
 
 const NOT_SHOWN = progressOf(CLOSED, null);
 
-/** The learner's progress at the step whose picture is on screen. */
+/**
+ * Returns the learner's progress for the lesson step that is on screen. This can lag behind the
+ * store while the next step's run is loading.
+ */
 export function useProgress(): LessonProgress {
   const grading = useStore(useLessons().grader.store);
   const guided = useApp((state) => state.guided);
   const latest = useMemo(() => progressOf(grading, guided), [grading, guided]);
   const shown = useOnScreen(latest) ?? NOT_SHOWN;
-  // Within a step, the learner's own answers show at once.
+  // Within the same step, return the latest state, so that the learner's answers appear at once.
   return shown.stepGeneration === latest.stepGeneration ? latest : shown;
 }

@@ -46,6 +46,9 @@ function readingWords({ text }: LessonTextContext, name: string) {
   return { ...reading, ...LESSON_READINGS[reading.kind], label, means };
 }
 
+/**
+ * Returns the display name of a reading, which is a named metric that a lesson measures in a run.
+ */
 export function readingName(context: LessonTextContext, name: string): string {
   const { label, of, subject, before } = readingWords(context, name);
   const { words, text } = context;
@@ -141,6 +144,7 @@ export const replayText = (
 ): string =>
   mode ? text.actions.replayUnder({ mode: words.rules[mode].technicalName }) : text.actions.replay;
 
+/** Returns the label for the action that the learner must take to start a step. */
 export function gateText(
   context: LessonTextContext,
   scenario: Scenario,

@@ -8,7 +8,10 @@ import { readingName, readingText, lessonTextOf, wantedText } from './lesson-tex
 import { Tick } from './tick.tsx';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
-/** Every combination of the open exercise's settings, with the goals that it meets. */
+/**
+ * Lists every combination of the open exercise's settings, and marks which of the goal's conditions
+ * each combination meets.
+ */
 export function SettingsTable({ textContext: context }: LessonTextProps) {
   const actions = useActions();
   const progress = useProgress();

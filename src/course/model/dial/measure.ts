@@ -1,4 +1,7 @@
-/** Simulates and checks one run of a dial, and keeps what the pictures need. */
+/**
+ * Simulates and checks one run of a dial (a figure with a slider), and extracts the data that the
+ * dial's pictures need.
+ */
 import { diagramOf } from '../../../engine/diagram/diagram.ts';
 import { replayOf } from '../../../engine/diagram/recording.ts';
 import type { Diagram } from '../../../engine/diagram/types.ts';
@@ -13,7 +16,10 @@ import { promisesLinearizability } from '../../../engine/analysis/promises-linea
 
 export interface DialRun {
   readonly run: Run;
-  /** The times in a result count from here. */
+  /**
+   * The start of the displayed time span. The times of requests and balances in a `DialResult` are
+   * relative to it.
+   */
   readonly from: Micros;
   readonly until: Micros;
 }
@@ -25,21 +31,21 @@ interface Interval {
 
 export interface DialRequest extends Interval {
   readonly client: string;
-  /** 0 for a read. */
+  /** The amount paid, or 0 for a read. */
   readonly amount: number;
   readonly result: RequestResult;
   readonly isConfirmed: boolean;
-  /** The balance that it read. */
+  /** The balance that the request read, or null if it read none. */
   readonly seen: number | null;
   readonly answeredBy: readonly string[];
-  /** True if the checker blames it for a history that is not linearizable. */
+  /** True if the checker identifies this request as part of a linearizability violation. */
   readonly isViolation: boolean;
 }
 
 interface DialReplica {
   readonly id: string;
   readonly isLeader: boolean;
-  /** Its balance at the start, and at each change. */
+  /** The replica's balance at the start and after each change. */
   readonly values: readonly { readonly at: Micros; readonly balance: number }[];
 }
 
@@ -63,8 +69,8 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
   const { hosts } = services[WALLET.service]!;
   const owners = simulation.replicaHosts(WALLET.service, WALLET.key);
   const reads = (client: number): boolean =>
-    simulation.history.some((one) => one.client === client && one.op.f === 'read');
-  // The readers stand last, next to the slider that moves a read.
+    simulation.history.some((record) => record.client === client && record.op.f === 'read');
+  // Put the reading clients in the last rows of the diagram, next to the slider that moves a read.
   const lanes = [
     ...clients.flatMap(({ id }, client) => (reads(client) ? [] : id)),
     ...hosts.filter((id) => owners.includes(id)),

@@ -1,4 +1,7 @@
-/** Judges a finished attempt at an exercise, as the page judges one while it is played. */
+/**
+ * Checks whether a finished attempt solves an exercise, by the same rules that the page applies
+ * during playback.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 import { isReached, readingsFor } from './goals.ts';
@@ -9,7 +12,7 @@ import { LessonEvaluator } from './walk.ts';
 
 export interface AttemptResult {
   readonly isSolved: boolean;
-  /** The first checked moment at which the goal held, or else the last one. */
+  /** The first checked time at which the goal held or, if it never did, the last time checked. */
   readonly at: Micros;
   readonly readings: LessonReadings;
 }

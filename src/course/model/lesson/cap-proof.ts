@@ -31,8 +31,8 @@ export interface ProofReplies {
 }
 
 /**
- * Extracts the CAP proof exercise's setup. Null unless the run has a payment followed by a read, and the service stores
- * only plain numbers.
+ * Extracts the setup of the CAP proof exercise from a simulation. Returns null unless the run has a
+ * payment followed by a read, and the service stores only plain numbers.
  */
 export function proofSetupIn(simulation: Simulation): ProofSetup | null {
   const { run, now: until, scenario } = simulation;
@@ -103,13 +103,14 @@ export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[]
     }));
 
 /**
- * Counts the answers to the CAP proof exercise that are consistent and available both with and without the payment. If
- * `hears` is true, the reader's replica can learn of the payment, so its reply may differ between the two.
+ * Counts the answers to the CAP proof exercise that are consistent and available both with and
+ * without the payment. If `hears` is true, the replica that serves the read can learn of the
+ * payment, so its reply may differ between the two executions.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);
   const isSoundUnpaid = ({ worlds }: ProofAttempt): boolean => isSound(worlds[1]!);
   return all
     .filter(({ worlds }) => isSound(worlds[0]!))
-    .filter((one) => (hears ? all.some(isSoundUnpaid) : isSoundUnpaid(one))).length;
+    .filter((attempt) => (hears ? all.some(isSoundUnpaid) : isSoundUnpaid(attempt))).length;
 }

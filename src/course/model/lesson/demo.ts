@@ -1,4 +1,7 @@
-/** A demo as its author edits it. Steps hold their own texts and no absolute times, so that they can be reordered. */
+/**
+ * The editable form of a demo that a user has recorded, and its conversion to a lesson. Each step
+ * holds its own texts and only relative times, so that steps can be reordered.
+ */
 import * as v from 'valibot';
 import { migratedDemo } from '../../../engine/migrations/index.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -27,7 +30,7 @@ import type {
 export interface DemoQuestion {
   readonly text: string;
   readonly options: readonly { readonly label: string; readonly feedback?: string }[];
-  /** Null until the author has marked the right option. */
+  /** The index of the right option, or null until the author has marked one. */
   readonly answer: number | null;
 }
 
@@ -37,10 +40,10 @@ export interface RecordedStep {
   readonly duration: Micros;
   /** Idle time before the step, which playback skips. */
   readonly delay?: Micros;
-  /** The earlier steps are replayed with these fields changed. */
+  /** Changes to the run's settings. The earlier steps are replayed with these changes applied. */
   readonly run?: Partial<LessonRun>;
   readonly question?: DemoQuestion;
-  /** Makes the step an exercise on a fresh run. */
+  /** The conditions to reach. If set, the step is an exercise that starts from a fresh run. */
   readonly goal?: readonly Condition[];
 }
 
@@ -48,11 +51,15 @@ export interface RecordedDemo {
   readonly run: LessonRun;
   readonly startsAt: Micros;
   readonly shown?: ShownData;
-  /** The first step has no action, and its caption is the demo's title. */
+  /** The demo's steps. The first step has no action, and its caption is the demo's title. */
   readonly steps: readonly RecordedStep[];
 }
 
-/** `nameOf` gives the text that stands over a step until its result, or '' to let the reader's page name the action. */
+/**
+ * Converts a recorded demo to a lesson. `nameOf` returns the caption to show while a step plays,
+ * before its result appears. If it returns '', the page generates a caption from the step's
+ * actions.
+ */
 export function lessonOfDemo(
   demo: RecordedDemo,
   language: keyof NonNullable<Lesson['text']>,
@@ -116,11 +123,17 @@ export function lessonOfDemo(
 export const scenesOfDemo = (demo: RecordedDemo): readonly Scene[] =>
   scenesOf(lessonOfDemo(demo, 'en', () => ''));
 
-/** False if a step ends past the time limit, or needs a mode that the run does not have there. */
+/**
+ * Returns false if a step ends after the simulation's time limit, or has an invalid run, for
+ * example because it needs a mode that is not available at that step.
+ */
 export const isPlayableDemo = (demo: RecordedDemo): boolean =>
   scenesOfDemo(demo).every(({ run, until }) => until <= LIMITS.played && resolveScenario(run).ok);
 
-/** A draft may outgrow a lesson, so that nothing is lost before its author has shortened it. */
+/**
+ * The maximum number of steps in a draft. It is higher than the limit for a lesson, so that a long
+ * recording is not lost before its author has shortened it.
+ */
 export const MAX_DRAFT_STEPS = 100;
 
 const optional = v.exactOptional;
@@ -157,7 +170,10 @@ const demoSchema = v.object({
   steps: listSchema(step, MAX_DRAFT_STEPS, 1),
 });
 
-/** Null unless `data` is a demo whose steps can all be played. Its questions may be unfinished. */
+/**
+ * Parses a saved demo. Returns null unless `data` is a valid demo whose steps can all be played.
+ * Unfinished questions are allowed.
+ */
 export function parseRecordedDemo(data: unknown): RecordedDemo | null {
   const shape = parseShape(demoSchema, migratedDemo(data));
   if (!shape.ok) return null;

@@ -1,3 +1,11 @@
+/**
+ * Computes the data for the figures in lesson steps, such as a row of boxes that follows a write,
+ * or a grid of quorums.
+ *
+ * There is one function for each kind of figure, which reads a simulated run. The result is plain
+ * data that a worker can send to the page, and its `as` field selects the component that draws it.
+ */
+
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { Content, Micros, Outcome } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
@@ -68,9 +76,9 @@ export type FigureData =
 
 const hostsOf = ({ simulation, service }: ObservedRun) =>
   simulation.scenario.services[service]!.hosts;
-const hostOf = (seen: ObservedRun, one: OperationRecord): string => hostsOf(seen)[one.replica]!;
-const clientOf = ({ simulation }: ObservedRun, one: OperationRecord): string =>
-  simulation.scenario.clients[one.client]!.id;
+const hostOf = (seen: ObservedRun, operation: OperationRecord): string => hostsOf(seen)[operation.replica]!;
+const clientOf = ({ simulation }: ObservedRun, operation: OperationRecord): string =>
+  simulation.scenario.clients[operation.client]!.id;
 const requestsIn = ({ history, key }: ObservedRun) => history.filter(({ op }) => op.key === key);
 const sideOf = (seen: ObservedRun, host: string): readonly string[] =>
   hostsOf(seen).filter((other) =>
@@ -96,7 +104,11 @@ const replicaBox = (seen: ObservedRun, host: string): FigureBox => ({
   value: valueOf(seen, displayedAt(seen.simulation, seen, host)),
 });
 
-function reach(seen: ObservedRun): FigureData {
+/**
+ * Builds a grid that shows, for each client's latest payment, which replicas were reachable and how
+ * many were needed.
+ */
+function reachableReplicas(seen: ObservedRun): FigureData {
   const hosts = hostsOf(seen);
   const { read, write } = seen.simulation.scenario.services[seen.service]!;
   const majority = majorityOf(hosts.length);
@@ -112,18 +124,19 @@ function reach(seen: ObservedRun): FigureData {
     custom: 1,
   }[mode];
   const running = runningReplicas(seen.simulation, seen.service).map(({ host }) => host);
-  const latest = new Map(paymentsIn(seen).map((one) => [one.client, one]));
-  const rows = [...latest.values()].map((one) => ({
-    client: clientOf(seen, one),
+  const latest = new Map(paymentsIn(seen).map((payment) => [payment.client, payment]));
+  const rows = [...latest.values()].map((payment) => ({
+    client: clientOf(seen, payment),
     did: 'reached' as const,
-    value: one.reply?.gathered?.need ?? needed,
-    hosts: running.filter((host) => linkOf(seen, hostOf(seen, one), host) === 'whole'),
-    at: one.invokedAt,
-    outcome: one.outcome,
+    value: payment.reply?.gathered?.need ?? needed,
+    hosts: running.filter((host) => linkOf(seen, hostOf(seen, payment), host) === 'whole'),
+    at: payment.invokedAt,
+    outcome: payment.outcome,
   }));
   return { as: 'grid', hosts, rows };
 }
 
+/** Builds a grid that shows which replicas took part in each successful read and write. */
 function quorums(seen: ObservedRun): FigureData {
   // Raft has no separate read and write quorums, so draw its majority instead.
   if (
@@ -131,7 +144,7 @@ function quorums(seen: ObservedRun): FigureData {
       ({ replica }) => replica.protocol.agreesBy === 'log',
     )
   )
-    return reach(seen);
+    return reachableReplicas(seen);
   const hosts = hostsOf(seen);
   // Replay with protocol events on: the diagram needs the replicas that acknowledged each write.
   const noted = createSimulation(
@@ -139,41 +152,44 @@ function quorums(seen: ObservedRun): FigureData {
     { notes: true },
   );
   noted.runUntil(seen.simulation.now);
-  const confirmed = requestsIn(seen).filter((one) => one.byHand && one.outcome === 'ok');
-  const rows = confirmed.flatMap((one): QuorumRow[] => {
-    const notes = noted.notes.filter(({ note }) => note['operation'] === one.id);
+  const confirmed = requestsIn(seen).filter((operation) => operation.byHand && operation.outcome === 'ok');
+  const rows = confirmed.flatMap((operation): QuorumRow[] => {
+    const notes = noted.notes.filter(({ note }) => note['operation'] === operation.id);
     const writing = notes.find(({ note }) => note['phase'] === 'write');
     const acknowledged = notes.find(({ note }) => note.kind === 'acknowledged');
     const row = (did: QuorumRow['did'], value: number, by: readonly number[], at: Micros) => ({
-      client: clientOf(seen, one),
+      client: clientOf(seen, operation),
       did,
       value,
       hosts: by.map((replica) => hosts[replica]!),
       at,
-      outcome: did === 'wrote' ? one.outcome : null,
+      outcome: did === 'wrote' ? operation.outcome : null,
     });
-    const readAt = writing?.time ?? one.finishedAt;
-    const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
+    const readAt = writing?.time ?? operation.finishedAt;
+    const read = row('read', operation.seen?.data ?? 0, operation.reply?.answeredBy ?? [], readAt);
     // Show a write only if it was acknowledged. Omit the writes that a read makes for read repair.
-    if (!acknowledged || one.op.f === 'read') return [read];
-    return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
+    if (!acknowledged || operation.op.f === 'read') return [read];
+    return [read, row('wrote', operation.data ?? 0, acknowledged.note['by'] as number[], operation.finishedAt)];
   });
   return { as: 'grid', hosts, rows: rows.toSorted((a, b) => a.at - b.at) };
 }
 
-/** Diagram data: for each acknowledged payment, the values it read and wrote, and whether the write survived. */
+/**
+ * Builds a figure that shows, for each acknowledged payment, the values it read and wrote, and
+ * whether the write survived.
+ */
 function writes(seen: ObservedRun): FigureData {
   const { agree, lostWrites } = seen.measures;
   const confirmed = paymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
-  const rows = confirmed.map((one): BoxRow => {
-    const client = clientOf(seen, one);
-    const of = hostOf(seen, one);
-    const isLost = lostWrites.some(({ version }) => version === one.id);
-    const wrote = valueOf(seen, { data: one.data ?? null });
+  const rows = confirmed.map((payment): BoxRow => {
+    const client = clientOf(seen, payment);
+    const of = hostOf(seen, payment);
+    const isLost = lostWrites.some(({ version }) => version === payment.id);
+    const wrote = valueOf(seen, { data: payment.data ?? null });
     return {
-      payment: { client, amount: paidBy(one), at: one.invokedAt },
+      payment: { client, amount: paidBy(payment), at: payment.invokedAt },
       boxes: [
-        { is: 'read', of, value: valueOf(seen, one.seen) },
+        { is: 'read', of, value: valueOf(seen, payment.seen) },
         {
           is: 'wrote',
           of,
@@ -181,13 +197,17 @@ function writes(seen: ObservedRun): FigureData {
           link: 'next',
           ...(agree && { note: isLost ? 'lost' : 'kept' }),
         },
-        { is: 'payer', of: client, value: one.outcome, link: 'next' },
+        { is: 'payer', of: client, value: payment.outcome, link: 'next' },
       ],
     };
   });
   return { as: 'boxes', rows };
 }
 
+/**
+ * Builds a figure that adds up the successful updates at each site, and shows the merged value once
+ * the replicas agree.
+ */
 function sum(seen: ObservedRun): FigureData {
   const { sites } = seen.simulation.scenario;
   const changes = requestsIn(seen).filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
@@ -280,6 +300,6 @@ export function figureDataOf(
   before: () => ObservedRun | null,
 ): FigureData {
   if (kind !== 'paths' && kind !== 'latency' && kind !== 'tries')
-    return { reach, quorums, writes, sum, newest, silence, levels }[kind](seen);
-  return { paths, latency, tries }[kind]([before(), seen].filter((one) => one !== null));
+    return { reach: reachableReplicas, quorums, writes, sum, newest, silence, levels }[kind](seen);
+  return { paths, latency, tries }[kind]([before(), seen].filter((run) => run !== null));
 }

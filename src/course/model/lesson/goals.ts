@@ -21,6 +21,7 @@ export const conditionsOf = ({
   ...(exercise ? askedBy(exercise) : []),
 ];
 
+/** Returns the names of the metrics that must be measured to judge an exercise. */
 export const readingsFor = (exercise: Exercise): readonly string[] => [
   ...new Set([...readingsIn(askedBy(exercise)), 'waiting']),
 ];

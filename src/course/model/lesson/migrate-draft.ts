@@ -28,12 +28,15 @@ const goal = v.object({
   to: v.exactOptional(v.union([v.number(), text, v.boolean(), v.null()])),
 });
 
-/** `feedback` is keyed by each option's condition, joined with commas. */
+/**
+ * A prediction question. `feedback` is keyed by each option's condition, with its parts joined by
+ * commas.
+ */
 const question = v.object({ reading, question: text, feedback: v.record(v.string(), text) });
 
 const draft = v.object({
   title: text,
-  /** Keyed by the time of the interventions that they describe. */
+  /** The steps' texts, keyed by the time of the interventions that each step describes. */
   steps: v.record(v.string(), v.object({ caption: text, bet: v.nullable(question) })),
   task: v.nullable(v.object({ caption: text, goals: v.array(goal) })),
   closing: text,

@@ -1,7 +1,11 @@
-/** What the page needs of the CAP proof exercise, without the simulator's code. */
+/**
+ * The types and helpers of the CAP proof exercise that the page needs. They are separate from
+ * cap-proof.ts, so that the page does not import the simulator.
+ */
 import type { Micros } from '../../../engine/model.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 
+/** One of the two executions that the CAP proof compares: with a payment (`pays`) or without. */
 export interface ProofWorld {
   readonly pays: boolean;
   readonly run: Run;
@@ -9,6 +13,7 @@ export interface ProofWorld {
   readonly until: Micros;
   /** Clients whose request a running replica refused. Any entry violates CAP availability. */
   readonly refused: readonly string[];
+  /** True if the execution's history is linearizable. */
   readonly oneStory: boolean;
 }
 
@@ -18,7 +23,7 @@ export function findProofRequests({ interventions }: Run) {
   for (const payment of asked) {
     const { request, at } = payment;
     if (request.kind !== 'change' || request.change.kind !== 'pay') continue;
-    const check = asked.find((one) => one.request.kind === 'check' && one.at > at);
+    const check = asked.find((candidate) => candidate.request.kind === 'check' && candidate.at > at);
     return check ? { payment, check, amount: request.change.amount } : null;
   }
   return null;

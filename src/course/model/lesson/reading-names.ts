@@ -4,6 +4,10 @@ import type { Scenario } from '../../../engine/scenario/types.ts';
 /** The unit of a metric used in lessons. `held` means the unit of the key's value, such as rupees for a wallet. */
 export type ReadingUnit = 'outcome' | 'held' | 'count' | 'percent' | 'ms' | 'truth';
 
+/**
+ * The metrics ("readings") that a lesson's conditions and captions can name. `of` is the kind of
+ * thing that each metric describes.
+ */
 export const LESSON_READINGS = {
   outcome: { of: 'client', unit: 'outcome' },
   lastRead: { of: 'client', unit: 'held' },
@@ -53,6 +57,10 @@ export interface LessonReading {
 const BEFORE = 'before.';
 const isKind = (name: string): name is ReadingKind => Object.hasOwn(LESSON_READINGS, name);
 
+/**
+ * Parses a metric name such as `asha.outcome` or `before.stale`. Returns null if it is not a valid
+ * name.
+ */
 export function readingOf(name: string): LessonReading | null {
   const before = name.startsWith(BEFORE);
   const own = before ? name.slice(BEFORE.length) : name;

@@ -1,4 +1,7 @@
-/** The readings about leaders, votes and copies. */
+/**
+ * Computes the lesson metrics ("readings") that need the replicas' internal state: leaders, terms,
+ * votes, and the number of copies of a write.
+ */
 import { replicasOf } from '../../../engine/mechanism/source.ts';
 import type { RaftNote } from '../../../engine/protocol/raft/messages.ts';
 import { restarted } from './figures/replay.ts';
@@ -16,7 +19,10 @@ const leads = (seen: ObservedRun, host: string): boolean => factsOf(seen, host)?
 const faultsOf = ({ simulation: { played, now } }: ObservedRun) =>
   played.interventions.filter(({ kind, at }) => kind !== 'invoke' && at <= now);
 
-/** Every candidacy, but for the pre-votes that led to one. */
+/**
+ * Replays the run and returns every Raft candidacy. A pre-vote that led to a real candidacy is not
+ * listed separately.
+ */
 function candidaciesOf(seen: ObservedRun) {
   const { simulation, service } = seen;
   const { hosts } = simulation.scenario.services[service]!;
@@ -33,7 +39,7 @@ function candidaciesOf(seen: ObservedRun) {
     const host = hostOf.get(slot);
     if (!host || !('term' in note)) return;
     const candidate = 'to' in note ? hosts[note.to] : host;
-    const last = all.findLast((one) => one.host === candidate);
+    const last = all.findLast((candidacy) => candidacy.host === candidate);
     if (note.kind === 'became-candidate' || note.kind === 'became-pre-candidate') {
       const isPreVote = note.kind === 'became-pre-candidate';
       if (last?.isPreVote && !isPreVote) all.splice(all.indexOf(last), 1);
@@ -49,19 +55,23 @@ function candidaciesOf(seen: ObservedRun) {
 
 const ENDS_A_FAULT: readonly string[] = ['crash', 'restart', 'heal', 'takeover'];
 
-/** The replicas that had a client's latest write when it ended, in their log or as their version. */
+/**
+ * Counts the replicas that had a client's latest write, in their log or as a stored version, when
+ * that write finished. Returns null if the client has made no write.
+ */
 function copiesOf(seen: ObservedRun, client: string): number | null {
   const { simulation, history, service, key } = seen;
   const write = history.findLast(
-    (one) =>
-      one.byHand &&
-      one.op.key === key &&
-      one.op.f !== 'read' &&
-      simulation.scenario.clients[one.client]!.id === client,
+    (operation) =>
+      operation.byHand &&
+      operation.op.key === key &&
+      operation.op.f !== 'read' &&
+      simulation.scenario.clients[operation.client]!.id === client,
   );
   if (!write) return null;
   const { id, outcome, invokedAt, finishedAt } = write;
-  // A write without an answer counts as far as it had got when its circumstances changed.
+  // If the write has no definite outcome, count its copies just before the next crash, restart,
+  // repair or takeover.
   const change = faultsOf(seen).find(
     ({ at, kind }) => at > invokedAt && ENDS_A_FAULT.includes(kind),
   );
@@ -89,9 +99,9 @@ export const REPLICA_READINGS = {
   term: (seen, host) => factsOf(seen, host)?.term ?? null,
   lastIndex: (seen, host) => factsOf(seen, host)?.lastLogIndex ?? null,
   refusedVotes: (seen, host) =>
-    candidaciesOf(seen).reduce((sum, one) => sum + (one.host === host ? one.refusers.size : 0), 0),
+    candidaciesOf(seen).reduce((sum, candidacy) => sum + (candidacy.host === host ? candidacy.refusers.size : 0), 0),
   electedAfterMs: (seen) => {
-    const wonAt = Math.max(...candidaciesOf(seen).map((one) => one.wonAt ?? -1));
+    const wonAt = Math.max(...candidaciesOf(seen).map((candidacy) => candidacy.wonAt ?? -1));
     const since = faultsOf(seen).findLast(({ at }) => at <= wonAt)?.at ?? 0;
     return wonAt < 0 ? null : Math.round((wonAt - since) / 1000);
   },

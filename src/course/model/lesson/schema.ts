@@ -1,4 +1,11 @@
-/** Validates an untrusted lesson: shape, limits and references. Never throws. */
+/**
+ * Validates an untrusted lesson file.
+ *
+ * The file is first migrated from older formats and checked against a schema, which also limits its
+ * size. Each step is then checked for contradictory fields and times, for an invalid run, and for
+ * references to texts, clients, services or metrics that do not exist. The first problem is
+ * returned with the path of its field. Nothing here throws or runs a simulation.
+ */
 import * as v from 'valibot';
 import {
   id,
@@ -96,7 +103,7 @@ const runChange = v.strictObject({
   seed: optional(run.seed),
 });
 
-/** The parts that a demo's draft shares with a lesson. */
+/** The field schemas that the draft of a recorded demo shares with a lesson. */
 export const LESSON_FIELDS = { time, conditions, untimedIntervention, run, runChange };
 
 const option = v.strictObject({
@@ -194,7 +201,11 @@ const lessonSchema = v.strictObject({
 const within = (part: string, { kind, path, parameters }: Problem): ValidationFailure =>
   refused(kind, path === '' ? part : `${part}.${path}`, parameters);
 
-function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
+/**
+ * Validates the parts that `lessonSchema` accepts unchecked: inline scenarios and the steps'
+ * interventions.
+ */
+function parseNestedParts(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   for (const [index, { run: written }] of [shape, ...shape.steps].entries()) {
     if (typeof written?.scenario !== 'object') continue;
     const scenario = parseScenario(written.scenario);
@@ -202,11 +213,11 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
     if (!scenario.ok) return within(path, scenario.problem);
     written.scenario = { ...scenario.value };
   }
-  const lists = shape.steps.flatMap((one, index) => [
-    { path: `steps.${index}`, interventions: one.interventions },
+  const lists = shape.steps.flatMap((lessonStep, index) => [
+    { path: `steps.${index}`, interventions: lessonStep.interventions },
     {
       path: `steps.${index}.exercise.solution`,
-      interventions: one.exercise?.solution?.interventions,
+      interventions: lessonStep.exercise?.solution?.interventions,
     },
   ]);
   for (const { path, interventions = [] } of lists) {
@@ -219,6 +230,7 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   return passed(shape as unknown as Lesson);
 }
 
+/** Returns the keys of all the texts that a step refers to. */
 export const wordsOf = ({
   caption,
   result,
@@ -232,15 +244,19 @@ export const wordsOf = ({
     figure?.title,
     ...(figure?.runs ?? []),
     bet?.question,
-    ...(bet?.options.flatMap((one) => [one.label, one.feedback, one.explanation]) ?? []),
+    ...(bet?.options.flatMap((choice) => [choice.label, choice.feedback, choice.explanation]) ?? []),
     exercise?.hint,
     ...[exercise?.notes, exercise?.misses, exercise?.pauses].flatMap((list = []) =>
-      list.map((one) => one.caption),
+      list.map((entry) => entry.caption),
     ),
-    ...(exercise?.settings ?? []).map((one) => one.label),
+    ...(exercise?.settings ?? []).map((choice) => choice.label),
   ].filter((name) => name !== undefined);
 
-/** Either the run judges every option, or the author words them all and names the answer. */
+/**
+ * Checks that a prediction question has one of its two valid forms. Either every option has
+ * conditions, so that the simulation decides the answer, or every option has a label and the author
+ * gives `answer`.
+ */
 function checkBet({ question, options, answer }: Bet): ValidationFailure | null {
   for (const [index, { label, if: tests }] of options.entries()) {
     const path = `bet.options.${index}`;
@@ -307,13 +323,17 @@ function checkNames(
   return unread === undefined ? null : unknown('reading', unread, '');
 }
 
-function checkFree(
+/**
+ * Checks that the clients and actions which an exercise names exist and are allowed, and that a CAP
+ * proof has the requests it needs.
+ */
+function checkExerciseActions(
   { exercise }: LessonStep,
   scene: Scene,
   { clients }: Scenario,
 ): ValidationFailure | null {
   const { allowed: free, buttons = [], pauses = [], capProof } = exercise ?? {};
-  const stray = pauses.find(({ client }) => !clients.some((one) => one.id === client));
+  const stray = pauses.find(({ client }) => !clients.some((candidate) => candidate.id === client));
   if (stray) return unknown('client', stray.client, 'exercise.pauses');
   const names = ['changeMode', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
   const unknownName = free?.find((name) => !names.includes(name));
@@ -325,7 +345,7 @@ function checkFree(
   const barred = buttons.findIndex((button) => free && !free.includes(permissionFor(button)));
   if (barred >= 0)
     return refused('contradicts', `exercise.buttons.${barred}`, either('exercise.allowed'));
-  const hasStakes = [scene, scene.before].some((one) => one && findProofRequests(one.run));
+  const hasStakes = [scene, scene.before].some((moment) => moment && findProofRequests(moment.run));
   return capProof && !hasStakes ? refused('missing', 'interventions') : null;
 }
 
@@ -334,14 +354,17 @@ function checkFree(
  * combination of settings.
  */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
-  const offered = (exercise?.buttons ?? []).map((one) => ({ ...one, at: until + 1 }));
+  const offered = (exercise?.buttons ?? []).map((button) => ({ ...button, at: until + 1 }));
   const whole = { ...own, interventions: [...own.interventions, ...offered] };
   const cells = exercise?.settings ? settingCombinations(exercise.settings) : [];
   const unfit = cells.map((cell) => resolveScenario(withSettings(own, cell))).find(({ ok }) => !ok);
   return unfit ?? resolveScenario(whole);
 }
 
-/** A solution must keep the exercise's rules. Whether it reaches the goal shows when it is played. */
+/**
+ * Checks that an exercise's model solution is a valid run and follows the exercise's rules. Whether
+ * it reaches the goal is not checked here, because that needs a simulation.
+ */
 function checkSolution({ exercise }: LessonStep, scene: Scene): ValidationFailure | null {
   if (!exercise?.solution) return null;
   const path = 'exercise.solution';
@@ -387,7 +410,7 @@ function checkStep(
   const unsaid = wordsOf(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
   return unsaid === undefined
     ? (checkNames(step, scene, scenario.value) ??
-        checkFree(step, scene, scenario.value) ??
+        checkExerciseActions(step, scene, scenario.value) ??
         checkSolution(step, scene))
     : unknown('text', unsaid, '');
 }
@@ -395,7 +418,7 @@ function checkStep(
 /** Validates a lesson's structure. Checking its answers takes a simulation, which `walkLesson` does. */
 export function parseLesson(data: unknown): Parsed<Lesson> {
   const shape = parseShape(lessonSchema, migratedLesson(data));
-  const lesson = shape.ok ? completed(shape.value) : shape;
+  const lesson = shape.ok ? parseNestedParts(shape.value) : shape;
   if (!lesson.ok) return lesson;
   const scenes = scenesOf(lesson.value);
   for (const index of scenes.keys()) {

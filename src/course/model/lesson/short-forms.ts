@@ -20,6 +20,10 @@ import type { ReadingValue, LessonReadings } from '../../../formats/lesson/types
 import { countSoundReplies, proofSetupIn } from './cap-proof.ts';
 import type { ProofSetup } from './cap-proof.ts';
 
+/**
+ * A snapshot of a simulation, restricted to the service that a lesson displays, from which metrics
+ * and figures are computed.
+ */
 export interface ObservedRun extends ScenarioFocus {
   readonly simulation: Simulation;
   readonly interventions: readonly Intervention[];
@@ -27,7 +31,7 @@ export interface ObservedRun extends ScenarioFocus {
   readonly measures: Measures;
 }
 
-function lookedIn({ shown, services, clients }: Scenario): ScenarioFocus {
+function defaultFocusOf({ shown, services, clients }: Scenario): ScenarioFocus {
   const service = Object.keys(services)[0]!;
   const owner = clients.find((client) => client.service === service && client.key !== undefined);
   return shown ?? { service, key: owner?.key ?? Object.keys(services[service]!.initial)[0] ?? '' };
@@ -35,13 +39,16 @@ function lookedIn({ shown, services, clients }: Scenario): ScenarioFocus {
 
 /** Captures the simulation's state for evaluating a lesson's metrics. It is valid until the simulation advances. */
 export function observe(simulation: Simulation, { run, shown }: RunMoment): ObservedRun {
-  const { service, key } = shown ?? lookedIn(simulation.scenario);
-  const history = simulation.history.filter((one) => one.service === service);
+  const { service, key } = shown ?? defaultFocusOf(simulation.scenario);
+  const history = simulation.history.filter((operation) => operation.service === service);
   const measures = simulation.measures({ service, has: () => true });
   return { simulation, service, key, interventions: run.interventions, history, measures };
 }
 
-/** The setup for the CAP proof exercise, from the current run (`seen`) or else the previous one (`left`). */
+/**
+ * Returns the setup for the CAP proof exercise, from the current run (`seen`) or else the previous
+ * one (`left`).
+ */
 export const stakesOf = (seen: ObservedRun, left: ObservedRun | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 

@@ -1,3 +1,12 @@
+/**
+ * Simulates the steps of a lesson, and evaluates their metrics, assertions, prediction questions
+ * and figures.
+ *
+ * Consecutive steps usually extend the same run, so the last simulation is continued where possible
+ * instead of being started again. A second simulation holds the previous run, for steps that
+ * compare two runs.
+ */
+
 import { createSimulation } from '../../../engine/run/create.ts';
 import { isSameExceptInterventions } from '../../../engine/scenario/same.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
@@ -31,12 +40,12 @@ class LessonRunner {
   /** Simulates `run` up to `until`. The result is valid until the next call. Throws if the run is invalid. */
   simulateTo({ run, until, shown }: RunMoment): ObservedRun {
     const { lastSimulated } = this;
-    const goesOn =
+    const canContinue =
       lastSimulated &&
       isSameExceptInterventions(lastSimulated.run, run) &&
       lastSimulated.simulation.now <=
         Math.min(until, simulatedAlikeUntil(lastSimulated.run.interventions, run.interventions));
-    const simulation = goesOn
+    const simulation = canContinue
       ? lastSimulated.simulation
       : createSimulation({ ...run, interventions: [] });
     advanceSimulation(simulation, run.interventions, until);
@@ -45,6 +54,7 @@ class LessonRunner {
   }
 }
 
+/** Evaluates the metrics and figures of a lesson's steps, reusing simulations between calls. */
 export class LessonEvaluator {
   private readonly currentRunner = new LessonRunner();
   private readonly previousRunner = new LessonRunner();
@@ -63,7 +73,7 @@ export class LessonEvaluator {
   drawing(figure: LessonFigure, { before, earliest, ...moment }: Scene): FigureData {
     const { kind } = figure;
     if (kind === 'events' || kind === 'leaders') {
-      const others = figure.runs ? [earliest, before].filter((one) => !!one) : [];
+      const others = figure.runs ? [earliest, before].filter((moment) => !!moment) : [];
       const rows = others.map((other) => eventsOf(this.previousRunner.simulateTo(other), figure));
       return {
         as: 'events',
@@ -99,6 +109,7 @@ export interface StepResult {
   /** Indices of the correct answers to the step's prediction question: exactly one in a valid lesson. */
   readonly right: readonly number[];
   readonly hash: string;
+  /** The simulated answers to the CAP proof exercise, or null if the step has no such exercise. */
   readonly desk: ProofExercise | null;
   readonly drawing: FigureData | null;
 }
@@ -130,6 +141,7 @@ export function markStep(
   };
 }
 
+/** Simulates a lesson, and yields the result of each step in order. */
 export function* walkLesson(lesson: Lesson): Generator<StepResult> {
   const evaluator = new LessonEvaluator();
   for (const [index, scene] of scenesOf(lesson).entries())
@@ -142,6 +154,7 @@ export interface SettingsOutcome {
   readonly solves: boolean;
 }
 
+/** Runs an exercise with every combination of its settings, and yields the outcome of each. */
 export function* trySpace(
   { goal, settings: space = [] }: Exercise,
   scene: Scene,

@@ -1,5 +1,9 @@
 import type { Claim } from '../../../engine/systems/system.ts';
 
+/**
+ * The result of checking a system's expected result (a "claim") against the values measured in
+ * several runs.
+ */
 export interface Borne {
   readonly holds: boolean;
   readonly mean: number;
@@ -9,18 +13,25 @@ export interface Borne {
   readonly within: number;
 }
 
-/** Fraction of runs that may fall outside an expected range. An exact expected value must hold in every run. */
-const OUTSIDE = 0.03;
-const MANY = 100;
+/**
+ * The fraction of runs that may fall outside an expected range. An exact expected value must hold
+ * in every run.
+ */
+const MAX_OUTLIER_FRACTION = 0.03;
+/**
+ * With at least this many runs, the mean must lie in the claim's separate range for the mean, if it
+ * has one.
+ */
+const MIN_RUNS_FOR_MEAN = 100;
 
 /** Checks an expected result against the measured `values`, one per run. `values` must not be empty. */
 export function borneOut(claim: Pick<Claim, 'range' | 'mean'>, values: readonly number[]): Borne {
   const [least, most] = claim.range;
-  const [low, high] = (values.length >= MANY && claim.mean) || claim.range;
+  const [low, high] = (values.length >= MIN_RUNS_FOR_MEAN && claim.mean) || claim.range;
   const lies = (value: number): boolean => value >= least && value <= most;
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
   const within = values.filter(lies).length;
-  const enough = least === most ? values.length : values.length * (1 - OUTSIDE);
+  const enough = least === most ? values.length : values.length * (1 - MAX_OUTLIER_FRACTION);
   return {
     holds: mean >= low && mean <= high && within >= enough,
     mean,

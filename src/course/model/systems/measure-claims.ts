@@ -1,4 +1,7 @@
-/** Simulates the runs that a system's claims are about. */
+/**
+ * Measures the claims of a built-in system. A claim is an expected result, such as a range for the
+ * availability under a given strategy.
+ */
 import { evaluate, simulationFor } from '../../../engine/reading/evaluate.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { runOf, variantOf } from '../../../engine/systems/runs.ts';
@@ -8,7 +11,7 @@ import { leaderOf } from '../../../engine/simulation/leader.ts';
 const POLLS_MAX = 10_000;
 
 /** Runs until the polled metric equals `poll.equals`. Returns false at the run's end or after `POLLS_MAX` polls. */
-function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean {
+function runUntilPollMatches({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean {
   const end = Math.min(run.scenario.duration, run.now + POLLS_MAX * poll.every);
   while (evaluate(readings[poll.reading]!, run).value !== poll.equals) {
     if (run.now >= end) return false;
@@ -17,13 +20,16 @@ function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean
   return true;
 }
 
-/** Runs until the condition `when` holds, then crashes the leader. False if it never holds or there is no leader. */
+/**
+ * Runs until the condition `when` holds, then crashes the leader. Returns false if the condition
+ * never holds or there is no leader.
+ */
 function crashLeader(
   system: SystemRecord,
   run: Simulation,
   { service, when, restartAfter }: NonNullable<Variant['crashLeader']>,
 ): boolean {
-  if (!reach(system, run, when)) return false;
+  if (!runUntilPollMatches(system, run, when)) return false;
   const host = leaderOf(run, service);
   const at = run.now + 1;
   if (host === null) return false;
@@ -42,13 +48,16 @@ function startOf(system: SystemRecord, claim: Claim): number {
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
-/** Measures the metric that `claim` predicts; NaN if that is impossible. Does not advance the simulation `begun`. */
+/**
+ * Measures the metric that `claim` predicts, or returns NaN if it cannot be measured. Does not
+ * advance the simulation `begun`.
+ */
 function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;
   const run = fault || typeof at === 'object' ? begun.clone() : begun;
   if (fault && !crashLeader(system, run, fault)) return NaN;
-  if (typeof at === 'object' && !reach(system, run, at)) return NaN;
+  if (typeof at === 'object' && !runUntilPollMatches(system, run, at)) return NaN;
   if (fault && typeof at === 'number') {
     if (at < run.now) return NaN;
     run.runUntil(at);

@@ -5,7 +5,10 @@ export const en = {
   done: 'Done',
   optional: 'optional, harder',
   unsolved: 'a question or task is left',
-  /** Why an item that has ended lacks its tick. A lesson says `unsolved`. */
+  /**
+   * The reasons why an item is not ticked although the learner reached its end. Lessons use the
+   * `unsolved` text instead.
+   */
   left: {
     system: 'no prediction was made',
     databases: 'no recording was opened',
@@ -33,7 +36,7 @@ export const en = {
   shortMinutes: (p: { minutes: number }) => `${p.minutes}\u00a0min`,
   rehearsal: 'Rehearse',
   skipOpening: 'Skip what the introduction showed',
-  /** Each list's title, and what it holds. */
+  /** The title and description of each list. */
   lists: {
     question: ['Common questions', 'Each is answered by a short run'],
     database: ['Databases', 'What each does in a partition'],
@@ -58,7 +61,7 @@ export const en = {
     interview: 'Next: interview questions',
   },
   nextChapter: (p: { number: number }) => `On to chapter ${p.number}`,
-  /** Each chapter's title, and what to remember of it. */
+  /** The title and key takeaway of each chapter. */
   chapters: {
     modes: [
       'Refuse, or answer',

@@ -1,4 +1,6 @@
-/** The runs of a step as space-time diagrams, the faulty one first. */
+/**
+ * Draws the runs of a lesson step as space-time diagrams. A run that has an anomaly comes first.
+ */
 import { useMemo } from 'react';
 import type { Diagram } from '../../../../engine/internal.ts';
 import type { LessonStep } from '../../../../formats/lesson/types.ts';
@@ -10,7 +12,7 @@ import type { DrawingProps } from './props.ts';
 const isFaulty = ({ diagram }: RunEvents): number =>
   Number(diagram.requests.some(({ anomaly }) => anomaly));
 
-/** The time until the last thing that is drawn. */
+/** Returns the time from the diagram's start to its last mark, message or request. */
 const busySpanOf = ({ from, marks, messages, requests }: Diagram): number =>
   Math.max(
     1,

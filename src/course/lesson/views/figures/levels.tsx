@@ -2,6 +2,10 @@ import { personName } from '../../../../ui/text/names.ts';
 import { QuorumGrid } from '../../../../ui/quorum-grid/quorum-grid.tsx';
 import type { DrawingProps } from './props.ts';
 
+/**
+ * Draws a grid that shows, for each read and write quorum size, whose payments succeed and whether
+ * the history is linearizable.
+ */
 export function Levels({ textContext: { words, text }, rows }: DrawingProps<'levels'>) {
   const { levels } = text.figures;
   const namesOf = (paid: readonly string[]): string =>

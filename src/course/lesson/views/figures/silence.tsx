@@ -1,4 +1,8 @@
-/** Two space-time diagrams side by side. Time runs down; positions are percentages, so nothing is measured. */
+/**
+ * Shows that a follower cannot tell a crashed leader from a partitioned one, by drawing both cases
+ * ("worlds") as space-time diagrams side by side. Time runs downwards. All positions are
+ * percentages, so the DOM need not be measured.
+ */
 import { duration } from '../../../../ui/text/format.ts';
 import { shortPlaceName } from '../../../../ui/text/names.ts';
 import { FLAG } from '../../../../ui/log-grid/cell.tsx';
@@ -7,7 +11,10 @@ import './silence.css';
 
 type Props = DrawingProps<'silence'>;
 
-/** Where the leader's line, the cut and the follower's line stand, in percent of a world's width. */
+/**
+ * The horizontal positions of the leader's line, the network cut and the follower's line, in
+ * percent of one diagram's width.
+ */
 const X = { leader: 22, cut: 47, follower: 76 };
 
 function World(props: Props & { readonly world: Props['rows'][number] }) {

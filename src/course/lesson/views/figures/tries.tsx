@@ -1,4 +1,7 @@
-/** A phone on the left, the leader on the right, and each try of a payment between them. */
+/**
+ * Draws the attempts to send a payment, including retries, as arrows between the phone on the left
+ * and the leader on the right.
+ */
 import { rupees } from '../../../../ui/text/format.ts';
 import { personName, shortPlaceName } from '../../../../ui/text/names.ts';
 import { FLAG } from '../../../../ui/log-grid/cell.tsx';
@@ -10,7 +13,10 @@ import './tries.css';
 
 type Run = DrawingProps<'tries'>['rows'][number];
 
-/** Ids count up, which would look like the number of the try. Scrambled, two differ at a glance. */
+/**
+ * Formats an operation id as three scrambled hex digits. Ids are sequential, so a plain id could be
+ * mistaken for the attempt's number, and scrambled ids are easier to tell apart.
+ */
 const idText = (id: number): string =>
   (Math.imul(id, 0x9e_37_79_b1) >>> 20).toString(16).toUpperCase().padStart(3, '0');
 
@@ -49,8 +55,8 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
         {idsSeen && run.isRetried && (
           <span>
             <small>{text.idsSeen}</small> {idsSeen.length === 0 && <small>{text.noIds} </small>}
-            {idsSeen.map((one) => (
-              <Id key={one} id={one} textContext={textContext} run={run} />
+            {idsSeen.map((seenId) => (
+              <Id key={seenId} id={seenId} textContext={textContext} run={run} />
             ))}
           </span>
         )}
@@ -84,7 +90,8 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
 function Total({ textContext, run, name }: LessonTextProps & { run: Run; name?: string | null }) {
   const text = textContext.text.figures.tries;
   const count = run.tries.filter(({ balance }) => balance !== null).length;
-  // One debit is not yet a success while the phone says Pending: its user may well pay again.
+  // A single debit counts as a success only once the phone has a confirmation. While it shows
+  // Pending, the user may pay again.
   const isRight = count === 1 && run.tries.some(({ answer }) => answer === 'ok');
   return (
     <p className="tries-total">
@@ -121,8 +128,8 @@ export function Tries({ textContext, rows, runs }: DrawingProps<'tries'>) {
         ))}
       </ol>
       <div>
-        {compared.map((one, index) => (
-          <Total key={index} textContext={textContext} run={one} name={runs[index] ?? null} />
+        {compared.map((comparedRun, index) => (
+          <Total key={index} textContext={textContext} run={comparedRun} name={runs[index] ?? null} />
         ))}
       </div>
     </div>

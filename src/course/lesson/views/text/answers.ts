@@ -1,4 +1,8 @@
-/** Gathers the words of each answer's scene from the catalogues of its subject, its captions and its lesson. */
+/**
+ * Adds the texts of the short lessons that answer common questions to the lesson catalogue. Each
+ * answer takes them from three places: the catalogue of its subject, its own captions, and the
+ * lesson that it is based on.
+ */
 import { DATABASE_MODELS } from '../../../content/answers/database-models.ts';
 import { DATABASES } from '../../../content/answers/databases.ts';
 import { ANSWERS, lessonIdOf, sceneNamed } from '../../../content/answers/list.ts';

@@ -7,6 +7,9 @@ export const loadLearn = catalogueLoader({
   hi: () => import('./all-hi.ts'),
 });
 
-/** Also has the words of every answer, which the lessons do without. */
+/**
+ * Loads the lesson texts together with the texts of the answers to common questions, which ordinary
+ * lessons do not need.
+ */
 export const loadLearnWithAnswers = async (language: Language) =>
   (await import('./answers.ts')).withAnswers(await loadLearn(language), language);

@@ -1,4 +1,7 @@
-/** The figures `events` and `leaders`: a run's space-time diagram. */
+/**
+ * Computes the data for the lesson figures of kind `events` and `leaders`, which both show a run as
+ * a space-time diagram.
+ */
 import { diagramOf } from '../../../../engine/diagram/diagram.ts';
 import { replayOf } from '../../../../engine/diagram/recording.ts';
 import type { Diagram } from '../../../../engine/diagram/types.ts';
@@ -8,14 +11,16 @@ import type { LessonFigure } from '../../../../formats/lesson/types.ts';
 
 export interface RunEvents {
   readonly diagram: Diagram;
-  /** The sum of the confirmed payments, and the balance that there was to pay from. */
+  /** The sum of the confirmed payments. */
   readonly paid: number;
+  /** The balance at the start of the run, or null if the key had no value. */
   readonly initial: number | null;
 }
 
 export function eventsOf(seen: ObservedRun, figure: LessonFigure): RunEvents {
   const { simulation, interventions, service, key } = seen;
-  // Two leaders come of a partition, so their diagram begins just before it.
+  // The `leaders` figure starts just before the partition, because the partition is what causes a
+  // second leader.
   const cutAt = interventions.find(({ kind }) => kind === 'cut')?.at ?? 1;
   const { since = 0, shows = [] } =
     figure.kind === 'leaders' ? { since: cutAt - 1, shows: ['elections'] } : figure;

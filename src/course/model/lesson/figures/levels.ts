@@ -1,4 +1,7 @@
-/** The run's payments, replayed under every R and W. */
+/**
+ * Computes the lesson figure that replays a run's payments with every read quorum R and write
+ * quorum W.
+ */
 import { MAX_ROWS } from '../../../../engine/mechanism/types.ts';
 import { MODE_PRESETS } from '../../../../engine/protocol/modes.ts';
 import { paidBy } from '../../../../engine/reading/debits.ts';
@@ -7,12 +10,15 @@ import type { ObservedRun } from '../short-forms.ts';
 import { paymentsIn, restarted } from './replay.ts';
 
 export interface LevelsCell {
-  /** The phones that were told Paid. */
+  /** The ids of the clients whose payments were confirmed. */
   readonly paid: readonly string[];
   readonly isLinearizable: boolean;
 }
 
-/** By R, then by W, both from 1. Empty unless a phone has paid, under Tunable, with up to five replicas. */
+/**
+ * Returns the outcome for each pair of quorum sizes, indexed by `[R - 1][W - 1]`. The result is
+ * empty unless the run has a payment, uses tunable quorums, and has at most five replicas.
+ */
 export function levelsOf(seen: ObservedRun): LevelsCell[][] {
   const { simulation, service, key } = seen;
   const { length } = simulation.replicaHosts(service, key);

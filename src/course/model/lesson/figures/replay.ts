@@ -5,11 +5,14 @@ import type { Run } from '../../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
 import type { ObservedRun } from '../short-forms.ts';
 
-/** The phones' payments from the key on display. */
+/** Returns the payments that users made by hand on the displayed key. */
 export const paymentsIn = ({ history, key }: ObservedRun) =>
-  history.filter((one) => one.op.key === key && one.byHand && paidBy(one));
+  history.filter((operation) => operation.op.key === key && operation.byHand && paidBy(operation));
 
-/** The run on display at time 0, perhaps with `changes`, for a figure that needs more than its final state. */
+/**
+ * Creates a new simulation of the observed run at time 0, optionally with `changes` applied. A
+ * figure uses this when the run's final state is not enough.
+ */
 export const restarted = (
   { simulation, interventions }: ObservedRun,
   changes: Partial<Run> = {},

@@ -1,4 +1,11 @@
-/** Two runs in which a follower stops hearing its leader: in one the leader crashed, in the other it is cut off. */
+/**
+ * Computes the lesson figure which shows that a follower cannot tell a crashed leader from a
+ * partitioned one.
+ *
+ * The given run has one of these two faults. It is replayed to record the leader's heartbeats to a
+ * follower. A twin run is then simulated with the other fault, timed so that the follower should
+ * receive exactly the same heartbeats. `isAlike` reports whether it really did.
+ */
 import type { Flight } from '../../../../engine/kernel/ports.ts';
 import { hostOf, replicasOf } from '../../../../engine/mechanism/source.ts';
 import type { Micros } from '../../../../engine/model.ts';
@@ -11,26 +18,33 @@ import { paymentsIn, restarted } from './replay.ts';
 interface SilentWorld {
   readonly fault: 'crash' | 'cut';
   readonly faultAt: Micros;
-  /** From the leader to the follower, until the timeout. */
+  /**
+   * The heartbeats from the leader to the follower, up to the follower's election timeout.
+   * `heardAt` is null for a heartbeat that was not delivered.
+   */
   readonly heartbeats: readonly { readonly sentAt: Micros; readonly heardAt: Micros | null }[];
   readonly timeoutAt: Micros;
-  /** Who leads the follower's side in the end. */
+  /** The host that leads the follower's side at the end of the run, or null if there is none. */
   readonly newLeader: string | null;
 }
 
 export interface Silence {
   readonly leader: string;
-  /** The first replica to time out, on the side of the phone that pays. */
+  /** The first replica to time out on the paying client's side of the fault. */
   readonly follower: string;
+  /** The number of replicas that the follower can no longer reach. */
   readonly silentCount: number;
   readonly replicaCount: number;
-  /** True if the follower hears the same heartbeats at the same times in both runs, and times out alike. */
+  /**
+   * True if the follower receives the same heartbeats at the same times in both runs, and times out
+   * at the same time.
+   */
   readonly isAlike: boolean;
   readonly rows: readonly SilentWorld[];
 }
 
-/** How many heartbeats are kept from before the silence. */
-const HEARD = 3;
+/** The number of delivered heartbeats to show before the silence begins. */
+const SHOWN_HEARTBEATS = 3;
 
 const isFault = ({ kind }: Intervention): boolean => kind === 'crash' || kind === 'cut';
 
@@ -50,7 +64,11 @@ function record(seen: ObservedRun, interventions: readonly Intervention[], fault
   return { simulation, flights, canvassing, leader };
 }
 
-/** The other explanation of the same silence. It begins so that the last heartbeat that was heard still arrives. */
+/**
+ * Returns the faults for the twin run: crashes in place of a cut, or a cut in place of a crash.
+ * They are timed so that the follower's last heartbeat in the original run is also its last one in
+ * the twin.
+ */
 function otherFault(
   { simulation: { scenario } }: ObservedRun,
   { fault, faultAt, heartbeats }: SilentWorld,
@@ -70,7 +88,10 @@ function otherFault(
 const inputOf = ({ heartbeats, timeoutAt }: SilentWorld): string =>
   [...heartbeats.flatMap(({ heardAt }) => heardAt ?? []), timeoutAt].join();
 
-/** Null unless a crash or a cut has taken the leader from the side of a phone that pays. */
+/**
+ * Computes the figure's data. Returns null unless a crash or a cut has separated a paying client
+ * from the leader.
+ */
 export function silenceOf(seen: ObservedRun): Silence | null {
   const { simulation, service, interventions } = seen;
   const [payment] = paymentsIn(seen);
@@ -106,7 +127,7 @@ export function silenceOf(seen: ObservedRun): Silence | null {
     return {
       fault: kind === 'crash' ? 'crash' : 'cut',
       faultAt: at,
-      heartbeats: heartbeats.slice(Math.max(0, heardCount - HEARD)),
+      heartbeats: heartbeats.slice(Math.max(0, heardCount - SHOWN_HEARTBEATS)),
       timeoutAt,
       newLeader: leadersOf(run.simulation, service).find((host) => near.includes(host)) ?? null,
     };

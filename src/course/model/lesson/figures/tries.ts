@@ -1,4 +1,7 @@
-/** Each time that a phone sent a payment: its id, what the leader made of it, and what came back. */
+/**
+ * Computes the lesson figure that lists each attempt of a client to send a payment: its id, how the
+ * leader handled it, and the reply.
+ */
 import type { RunObserver } from '../../../../engine/kernel/ports.ts';
 import type { OperationId, Outcome } from '../../../../engine/model.ts';
 import { paidBy } from '../../../../engine/reading/debits.ts';
@@ -9,9 +12,12 @@ import { paymentsIn, restarted } from './replay.ts';
 interface PaymentTry {
   readonly id: OperationId;
   readonly amount: number;
-  /** The ids in the leader's log when this try reached it. Null if it never did. */
+  /**
+   * The operation ids in the leader's log when this attempt arrived, or null if it never reached
+   * the leader.
+   */
   idsSeen: readonly OperationId[] | null;
-  /** The balance after this try's debit. Null if it debited nothing. */
+  /** The balance after this attempt's debit, or null if it debited nothing. */
   balance: number | null;
   answer: Outcome | null;
 }
@@ -19,25 +25,30 @@ interface PaymentTry {
 export interface TriesRun {
   readonly client: string;
   readonly leader: string | null;
-  /** True if the phone sent a payment again by itself. */
+  /** True if the client automatically retried a payment. */
   readonly isRetried: boolean;
   readonly tries: readonly PaymentTry[];
+  /** The total amount that was debited. */
   readonly taken: number;
 }
 
-/** Follows the first phone that paid. Null if none did. */
+/**
+ * Replays the run and records the attempts of the first client that paid. Returns null if no client
+ * paid.
+ */
 export function triesOf(seen: ObservedRun): TriesRun | null {
   const [first] = paymentsIn(seen);
   if (!first) return null;
-  const own = seen.history.filter((one) => one.client === first.client && paidBy(one));
+  const own = seen.history.filter((operation) => operation.client === first.client && paidBy(operation));
   const tries: PaymentTry[] = [];
   const latest = (id?: OperationId) => tries.findLast((attempt) => attempt.id === id);
   const leads = (slot: number): boolean => simulation.facts(slot)?.role === 'leader';
   const observer: RunObserver = {
     sent({ from, serves: id }) {
-      const payment = from < 0 && own.find((one) => one.id === id);
+      const payment = from < 0 && own.find((operation) => operation.id === id);
       if (!payment) return;
-      // A phone sends again only if it has given up on an answer.
+      // A client sends again only after giving up on the previous attempt, so mark that attempt's
+      // outcome as unknown.
       if (tries.length > 0) tries.at(-1)!.answer ??= 'unknown';
       tries.push({ id, amount: paidBy(payment), idsSeen: null, balance: null, answer: null });
     },
@@ -47,7 +58,8 @@ export function triesOf(seen: ObservedRun): TriesRun | null {
         arrived.idsSeen ??= simulation.inside(to)!.operations.filter((id) => id !== 0);
     },
     stepped(_, slot) {
-      // Replicas also take a step while the simulation is being created.
+      // Ignore the steps that replicas take before the first attempt. Some happen inside the
+      // constructor, before `simulation` is assigned.
       if (tries.length === 0) return;
       const held = simulation.held(slot, seen.key);
       const debited = latest(held?.id);

@@ -1,4 +1,4 @@
-/** Words of the figures that a lesson's steps draw. */
+/** The English labels of the figures in lesson steps. */
 
 interface Named {
   readonly name: string;
