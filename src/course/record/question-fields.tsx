@@ -12,7 +12,9 @@ function withoutOption({ text, options, answer }: DemoQuestion, index: number): 
 export function QuestionFields(props: {
   readonly text: RecordMessages;
   readonly question: DemoQuestion;
-  /** `focus` selects the field that should have the focus afterwards. */
+  /**
+   * Called with the edited question. `focus` is a CSS selector for the field to focus afterwards.
+   */
   readonly onChange: (question: DemoQuestion, focus?: string) => void;
   readonly onRemove: () => void;
 }) {

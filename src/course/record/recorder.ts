@@ -1,6 +1,13 @@
 /**
- * Keeps the run on screen at the result of the selected step, and makes a step of every change to that run. Time stands
- * still between steps, so an author writes each caption over the very moment at which readers will see it.
+ * The demo recorder, with which a user builds a short lesson by acting on the map.
+ *
+ * The recorder subscribes to the app's run, and turns each change into a step: new interventions
+ * become an action step, and a change of mode or settings becomes a replay step. The run on screen
+ * always belongs to the selected step, and playback stops at that step's end. So the author writes
+ * each caption while looking at exactly what viewers will see.
+ *
+ * Every edit is saved to My work at once and can be undone. An edit that would make the demo
+ * unplayable is rejected.
  */
 import { createStore } from 'zustand/vanilla';
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
@@ -18,6 +25,7 @@ import { contentOf, readDemo } from './demo-file.ts';
 import { changedFields, joined, stepOfInterventions, withMoreCables } from './steps.ts';
 import { setWasRecording, wasRecording } from './was-recording.ts';
 
+/** A snapshot of the editor for undo and redo: the demo and the index of the selected step. */
 interface Version {
   readonly demo: RecordedDemo;
   readonly selected: number;
@@ -32,12 +40,15 @@ interface RecorderState extends Version {
 const UNDO_DEPTH = 100;
 
 class Recorder {
-  /** Null until a demo is opened. */
+  /** The editor's state, or null until a demo is opened. */
   readonly store = createStore<RecorderState | null>(() => null);
   private readonly app: App;
   private document: WorkDocument;
   private isLoading = false;
-  /** Typing in one step is undone as a whole. */
+  /**
+   * True while the user is typing in one step. Consecutive keystrokes then share a single undo
+   * entry.
+   */
   private isTyping = false;
   private pausedAt: Micros | null = null;
 
@@ -45,7 +56,8 @@ class Recorder {
     this.app = app;
     this.document = app.work.open();
     app.store.subscribe((now, before) => {
-      // The undo history changes whenever a whole run is opened.
+      // Check whether to resume whenever a whole new run has been opened, which is when the app's
+      // undo history is replaced.
       if (now.undoHistory !== before.undoHistory) queueMicrotask(() => this.resumeIfOnScreen());
     });
   }
@@ -59,15 +71,20 @@ class Recorder {
   }
 
   open(demo: RecordedDemo, item?: WorkItem, selected = demo.steps.length - 1): void {
-    // Leaves the opening, a lesson or a locked link, and lets the browser's Back return to it.
+    // Leave the opening sequence, lesson or locked link that is on screen, with a history entry so
+    // that the browser's Back button returns to it.
     this.app.actions.beginVisit();
     this.load(demo, selected, item);
   }
 
-  /** Opens the recorder again when a reload or the browser's Back has brought one of its steps on screen. */
+  /**
+   * Reopens the recorder if a reload or the browser's Back button has restored a run that matches a
+   * step of the last demo.
+   */
   resumeIfOnScreen(): void {
     const { guided, run, playhead, ownRunId } = this.app.store.getState();
-    // The user's own run may be the very one that a demo was made from.
+    // Do not resume over the user's own run, which may be identical to the run from which the demo
+    // was made.
     if (
       guided ||
       ownRunId !== null ||
@@ -160,7 +177,9 @@ class Recorder {
     this.show();
   }
 
-  /** Puts the selected step's result on screen, or with `plays` lets the step run up to it. */
+  /**
+   * Shows the end of the selected step. If `plays` is true, plays the step up to its end instead.
+   */
   show(plays = false): void {
     const { store, actions, player } = this.app;
     const { run, from, until, shown } = this.scene;
@@ -183,6 +202,10 @@ class Recorder {
     this.isLoading = false;
   }
 
+  /**
+   * Reacts to a change of the app's state: records an edit of the run, rejects actions that cannot
+   * be a step, and keeps the playhead within the selected step.
+   */
   private follow(now: ScriptState, before: ScriptState): void {
     if (this.isLoading) return;
     const { actions } = this.app;
@@ -206,10 +229,11 @@ class Recorder {
     const known = this.scene.run;
     const fields = changedFields(known, run);
     if (fields) return this.recordReplay(fields);
-    const isNew = (one: Intervention) => !known.interventions.some((old) => isAlike(old, one));
+    const isNew = (intervention: Intervention) => !known.interventions.some((old) => isAlike(old, intervention));
     const added = run.interventions.filter(isNew);
     const count = known.interventions.length + added.length;
-    // An action in the middle of a joined step has dropped that step's later actions from the run.
+    // Also accept an action in the middle of a step that has several actions, although it has
+    // removed the step's later actions from the run.
     const isAction =
       added.length > 0 && (run.interventions.length === count || added[0]!.at > this.scene.from);
     if (isAction) return this.recordActions(added);
@@ -221,14 +245,19 @@ class Recorder {
     const { demo, selected } = this.state;
     const step = demo.steps[selected]!;
     if (selected === 0) return this.change({ ...demo, run: { ...demo.run, ...fields } }, 0);
-    // Choosing Tunable and then R and W is one decision, and a slider sends many changes.
+    // Merge consecutive changes of settings into one step. Choosing Tunable and then R and W is a
+    // single decision, and a slider emits many changes.
     const isRefinement = step.run && !fields.mode && step.caption === '' && !step.question;
     if (isRefinement)
       this.splice(selected, 1, [{ ...step, run: { ...step.run, ...fields } }], selected);
     else this.insert({ caption: '', interventions: [], duration: 0, run: fields });
   }
 
-  /** An early action waits for the end of the step that is playing, unless its moment was chosen on purpose. */
+  /**
+   * Records new interventions as a step. An action made while a step is still playing is normally
+   * postponed to that step's end. It keeps its exact time if the author had paused there or has
+   * picked a specific message.
+   */
   private recordActions(added: readonly Intervention[]): void {
     const { demo, selected } = this.state;
     const current = demo.steps[selected]!;
@@ -275,7 +304,10 @@ class Recorder {
   }
 }
 
-/** True if a step that already has a caption or a question now ends in another run, or at another time. */
+/**
+ * Returns true if an edit changed the run or end time of a step that already has a caption or a
+ * question, so that its text may now be wrong.
+ */
 function outdatesText(before: RecordedDemo, after: RecordedDemo): boolean {
   const old = scenesOfDemo(before);
   const now = scenesOfDemo(after);

@@ -1,6 +1,7 @@
 /**
- * Opens version 1 drafts as demos. Such a draft holds texts by the time of their action. Its questions only name a
- * reading, so their options and answers are simulated once, here.
+ * Converts a draft in the old version 1 format to a recorded demo. Such a draft keys its texts by
+ * the time of their action. Its questions name only a metric, so their options and right answers
+ * are computed here by simulation.
  */
 import { MODES, OUTCOMES, isMet } from '../../engine/internal.ts';
 import { LESSON_READINGS, parseLessonDraft, readingOf, scenesOfDemo } from '../model.ts';
@@ -29,7 +30,10 @@ type DraftBet = NonNullable<LessonDraft['steps'][string]['bet']>;
 
 const OPTIONS = 3;
 
-/** `source` is null if the draft's run is neither saved with it nor on screen. */
+/**
+ * Parses a version 1 draft, or returns null if it is invalid. The result's `source` is the run that
+ * the draft belongs to, or null if that run is neither saved with the draft nor on screen.
+ */
 export function readReleasedDraft(text: string, onScreen?: Source) {
   const {
     of,
@@ -45,7 +49,7 @@ export function readReleasedDraft(text: string, onScreen?: Source) {
       ? openFragment(fragment)
       : openText(JSON.stringify({ ...(run as object), playhead }));
   const source = [saved.ok ? saved.link : undefined, onScreen].find(
-    (one) => one && `${one.run.seed} ${one.run.interventions[0]?.at}` === of,
+    (candidate) => candidate && `${candidate.run.seed} ${candidate.run.interventions[0]?.at}` === of,
   );
   return { draft, source: source ?? null };
 }
@@ -72,7 +76,10 @@ function variantsOf(run: Run): readonly Run[] {
   return [run, ...modeRuns, ...cuts];
 }
 
-/** The first of `values` is the answer. A draft keys its feedback by these conditions, so they must not change. */
+/**
+ * Builds a question's options from `values`, the first of which is the right answer. The resulting
+ * conditions must never change, because saved drafts use them as the keys of their feedback.
+ */
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly Condition[] {
   const [own = null] = values;
   const { unit } = LESSON_READINGS[readingOf(reading)!.kind];
@@ -120,7 +127,7 @@ export async function demoOfDraft(
     text: await loadLearn(language),
   };
   const measure = async (reading: string, runs: readonly Run[], until: Micros) => {
-    const moments = runs.map((one) => ({ run: one, until, shown: { service, key } }));
+    const moments = runs.map((variant) => ({ run: variant, until, shown: { service, key } }));
     const results = await readingsOf(lessonsOf(app).grader.openWorker, [reading], moments);
     return results.map((readings) => readings[reading] ?? null);
   };

@@ -25,12 +25,12 @@ export function RecordSection() {
   const text = useLazy(loadRecord);
   const offersOwnRun = useApp(hasOwnRun);
   const [hasFailed, setFailed] = useState(false);
-  // A demo is played as a lesson.
+  // Offer recording only if the lessons feature is installed, because a demo is played as a lesson.
   if (!text || !hasPanel('learn')) return null;
   const last = resumedItem(app, 'demo');
   const startOn = (map: Playground): void => {
     app.actions.beginVisit(map);
-    // Without background traffic, every change of a balance comes from a step.
+    // Turn off background traffic, so that a balance changes only through the recorded steps.
     const run = { ...app.store.getState().run, settings: STANDARD_SETTINGS };
     recorderOf(app).load(demoOfRun(run, undefined), 0);
   };

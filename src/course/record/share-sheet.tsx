@@ -22,7 +22,8 @@ export function ShareSheet() {
   const recording = useRecording();
   const { openPanel } = useActions();
   const isOpen = useApp(isRecording);
-  // The browser's Forward can open this sheet after the recorder was closed.
+  // Close the sheet if nothing is being recorded. The browser's Forward button can reopen it after
+  // the recorder was closed.
   useEffect(() => {
     if (!isOpen) openPanel(null);
   }, [isOpen, openPanel]);

@@ -19,7 +19,10 @@ const NEW_QUESTION: DemoQuestion = {
 
 interface StepProps extends RecordingProps {
   readonly index: number;
-  /** Makes an edit that removes the pressed button, and moves the focus to `selector` in the selected step. */
+  /**
+   * Applies an edit that removes the clicked button from the DOM, then focuses the element that
+   * matches `selector` in the selected step.
+   */
   readonly editAndFocus: (edit: () => void, selector?: string) => void;
 }
 
@@ -29,7 +32,8 @@ export function StepList({ recording }: RecordingProps) {
   useEffect(() => {
     const element = list.current!;
     const item = element.children[selected] as HTMLElement;
-    // Not `scrollIntoView`, which on a phone would scroll the map away.
+    // Scroll only the list to the selected step. `scrollIntoView` would also scroll the page, which
+    // moves the map out of view on a phone.
     const observer = new ResizeObserver(() => {
       const least = item.offsetTop + item.offsetHeight - element.clientHeight;
       element.scrollTop = Math.min(item.offsetTop, Math.max(element.scrollTop, least));
@@ -90,7 +94,8 @@ function Step(props: StepProps) {
         label={isTitle ? text.name : text.caption({ step: index + 1 })}
         placeholder={isTitle ? text.name : text.captionHint}
         value={step.caption}
-        // Naming the demo halfway must not send the next action to its start.
+        // Focusing the title does not select its step. Otherwise, after naming the demo halfway
+        // through, the next action would be inserted at the start.
         onFocus={() => isTitle || recorder.select(index)}
         onChange={(caption) => recorder.write(index, { ...step, caption })}
       />
@@ -152,7 +157,7 @@ function StepOptions({ recording: { demo, text, recorder }, index, editAndFocus 
             value={step.duration}
             options={[...durations]
               .toSorted((a, b) => a - b)
-              .map((one) => [one, durationText(one)])}
+              .map((option) => [option, durationText(option)])}
             onChange={(duration) => recorder.setDuration(duration)}
           />
         </label>

@@ -10,7 +10,10 @@ import { capital } from '../../ui/wording/fault-text-context.ts';
 import { interventionPhrase } from '../../ui/wording/time-phrases.ts';
 import type { Recording } from './use-recording.ts';
 
-/** Lessons name the common actions by themselves, in their reader's language. */
+/**
+ * Returns the label that lessons generate for a common action, or null if the action has none. A
+ * step with such actions needs no stored caption, and is labelled in each viewer's language.
+ */
 export function commonActionName(
   { lessonContext, scenario }: Recording,
   action: LessonIntervention,
@@ -26,7 +29,7 @@ export function stepName(
   const { text, lessonContext: context } = recording;
   if (run) return replayText(context, run);
   if (goal) {
-    const parts = goal.map((one) => `${readingName(context, one[0])}: ${wantedText(context, one)}`);
+    const parts = goal.map((condition) => `${readingName(context, condition[0])}: ${wantedText(context, condition)}`);
     return [text.task, ...parts].join(' · ');
   }
   if (interventions.length === 0) return duration > 0 ? text.wait : text.remark;

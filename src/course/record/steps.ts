@@ -1,4 +1,4 @@
-/** Turns what was done to a run into the steps of a demo. */
+/** Converts the interventions and setting changes of a run to the steps of a recorded demo. */
 import { withoutStop } from '../../engine/internal.ts';
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
 import { isAlike } from '../../formats/lesson/exercise-rules.ts';
@@ -8,15 +8,22 @@ import type { RecordedDemo, RecordedStep } from '../model.ts';
 import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
 import { RUN_END } from '../../app/run/pacing.ts';
 
-/** Longer than a phone's deadline, so that the request has an outcome. */
+/**
+ * The default length of a step that sends a request. It exceeds the client's timeout, so that the
+ * request has an outcome.
+ */
 const REQUEST_DURATION: Micros = 1_200_000;
-/** Long enough for an election after a fault, and for replicas to converge after a repair. */
+/**
+ * The default length of any other step. It is long enough for an election after a fault, and for
+ * replicas to converge after a repair.
+ */
 const FAULT_DURATION: Micros = 4_000_000;
 
 export const EMPTY_STEP: RecordedStep = { caption: '', interventions: [], duration: 0 };
 
 export function stepOfInterventions(timed: readonly Intervention[]): RecordedStep {
-  // A step can be moved, and a stop names its payment by an absolute time.
+  // Remove any tie to a point in a payment's progress. It identifies the payment by an absolute
+  // time, which would be wrong once the step is moved.
   const interventions = timed
     .map(withoutStop)
     .map(({ at, ...rest }) => ({ after: at - timed[0]!.at, ...rest }));
@@ -25,7 +32,10 @@ export function stepOfInterventions(timed: readonly Intervention[]): RecordedSte
   return { caption: '', interventions, duration };
 }
 
-/** A demo that plays exactly this run. An action for which `startsStep` is false plays with the one before it. */
+/**
+ * Builds a demo that replays exactly this run. An action for which `startsStep` returns false joins
+ * the previous step.
+ */
 export function demoOfRun(
   source: Run,
   shown: RecordedDemo['shown'],
@@ -48,7 +58,10 @@ export function demoOfRun(
   return { run, startsAt, ...(shown && { shown }), steps: [EMPTY_STEP, ...steps] };
 }
 
-/** The fields other than interventions in which `now` differs, or null if there are none. */
+/**
+ * Returns the fields, other than interventions, in which the run `now` differs from `before`, or
+ * null if there are none.
+ */
 export function changedFields(before: Run, now: Run): NonNullable<RecordedStep['run']> | null {
   const fields = (['scenario', 'mode', 'settings', 'seed'] as const).filter(
     (field) => now[field] !== undefined && !isAlike(before[field], now[field]),
@@ -58,7 +71,10 @@ export function changedFields(before: Run, now: Run): NonNullable<RecordedStep['
     : Object.fromEntries(fields.map((field) => [field, now[field]]));
 }
 
-/** Two steps as one that makes the same run, or null if that would lose something. */
+/**
+ * Merges two consecutive steps into one that produces the same run. Returns null if either step has
+ * no action, if both have a question, or if the result would exceed a limit.
+ */
 export function joined(first: RecordedStep, second: RecordedStep): RecordedStep | null {
   const offset = first.duration + (second.delay ?? 0);
   const caption = `${first.caption} ${second.caption}`.trim();
@@ -81,7 +97,10 @@ export function joined(first: RecordedStep, second: RecordedStep): RecordedStep 
     : null;
 }
 
-/** Cables tapped in quick succession make one cut, or one repair. Null if `added` does not continue `step`. */
+/**
+ * Merges a new cut or repair into `step` if the step is a single action of the same kind, so that
+ * cables tapped in quick succession become one action. Otherwise returns null.
+ */
 export function withMoreCables(
   step: RecordedStep,
   added: readonly Intervention[],

@@ -9,7 +9,10 @@ type Props = Omit<ComponentProps<'textarea'>, 'onChange'> & {
   readonly onChange: (value: string) => void;
 };
 
-/** One paragraph that wraps as it grows. It says when it is full, since the browser cuts a longer paste in silence. */
+/**
+ * A growing text area for a single paragraph. It shows a warning at the length limit, because the
+ * browser silently truncates a longer paste.
+ */
 export function TextBox({ text, label, onChange, ...field }: Props) {
   return (
     <div className="record-text">

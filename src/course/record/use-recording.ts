@@ -8,7 +8,10 @@ import { faultTextContext } from '../../ui/wording/fault-text-context.ts';
 import { recorderOf } from './recorder.ts';
 import { loadRecord } from './text/load.ts';
 
-/** The open demo and all that is needed to word it. Null until that has loaded. */
+/**
+ * Returns the demo that is being recorded, with the recorder and the texts needed to display it.
+ * Returns null until all of these have loaded.
+ */
 export function useRecording() {
   const { app, words } = useShell();
   const recorder = recorderOf(app);

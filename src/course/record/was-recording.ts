@@ -1,4 +1,7 @@
-/** Whether the recorder was left without being closed. Only then does a reload fetch its code. */
+/**
+ * Stores whether the user left the page with the demo recorder still open. The recorder's code is
+ * downloaded at start-up only in that case.
+ */
 import { orNull } from '../../app/my-work/library.ts';
 import type { Storage } from '../../app/state/storage.ts';
 

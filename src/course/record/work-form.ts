@@ -6,6 +6,7 @@ import { contentOf, readDemo } from './demo-file.ts';
 import { recorderOf } from './recorder.ts';
 import { demoOfDraft, readReleasedDraft } from './released-draft.ts';
 
+/** Opens and imports recorded demos from the My work page. */
 export const workForm: WorkItemOpener = {
   kinds: ['demo'],
   open(app, item) {
@@ -19,7 +20,8 @@ export const workForm: WorkItemOpener = {
     const released = readReleasedDraft(item.text, app.store.getState());
     if (!released) return 'unreadable';
     if (!released.source) return 'noRun';
-    // Such drafts are older than users' protocols, and converting one would run the code unasked.
+    // Reject an old draft that contains a user-written protocol. Genuine drafts predate that
+    // feature, and the conversion would run the code without the user's consent.
     if (protocolSourcesIn(released.source.run).length > 0) return 'unreadable';
     demoOfDraft(app, released.draft, released.source).then(
       (converted) => recorderOf(app).open(converted, item),

@@ -1,6 +1,9 @@
 import type { Feature } from '../../ui/kit/feature.ts';
 
-/** Adds the course's scenes about safeguards and bugs to What if? and to the search. */
+/**
+ * Adds the course's scripted demonstrations of protocol safeguards and bugs to the _What if?_ panel
+ * and to the search.
+ */
 export const feature: Feature = {
   provides: {
     openSafeguardAnswer: (shell, subject) =>

@@ -1,4 +1,7 @@
-/** The safeguards, and the bugs that have a scene, as the search finds them. */
+/**
+ * Builds the search entries for the protocol safeguards, and for the bugs that have a scripted
+ * demonstration.
+ */
 import { isScriptedBug } from '../../engine/internal.ts';
 import { secondsOfAnswer } from '../content/answers/list.ts';
 import type { SafeguardId } from '../../engine/internal.ts';

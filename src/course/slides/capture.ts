@@ -1,4 +1,10 @@
-/** Takes the screen, once it is at rest, as a self-contained SVG. */
+/**
+ * Captures the screen as a self-contained SVG slide.
+ *
+ * It waits until the simulation, the animations and the text have stopped changing, and enlarges
+ * the slide until nothing needs scrolling. It then redraws the DOM and its canvases as plain SVG,
+ * with the fonts embedded.
+ */
 import { lessonsOf } from '../lesson/lessons.ts';
 import { inLesson } from '../../app/player/guided.ts';
 import type { App } from '../../app/state/app.ts';
@@ -13,9 +19,12 @@ import { nextFrame, until } from './wait.ts';
 
 export interface Slide {
   readonly svg: string;
-  /** In px, at a height of 720. It is more than 1280 only for a page that had to be widened. */
+  /**
+   * The slide's width in px, at a height of 720. It exceeds 1280 only if the slide was widened to
+   * fit its content.
+   */
   readonly width: number;
-  /** What the slide says, for those who cannot see it. */
+  /** The slide's text, for use as alt text. */
   readonly description: string;
 }
 
@@ -27,11 +36,17 @@ export interface Capture {
 
 const MAX_WIDENINGS = 3;
 const SIZES = [1, 1.1, 1.25, 1.5];
-/** Some views refresh a few times a second, and do not say that they are behind. */
+/**
+ * How long the page must stay unchanged before it is captured. Some views refresh only a few times
+ * a second, and do not mark themselves as busy in between.
+ */
 const QUIET_MS = 350;
 const BUSY =
   '.stage:is([data-blank], [data-awaited], [data-rewinding]), .stage [aria-busy=true], .stage progress';
-/** For programs that ignore embedded fonts: ours as they are installed, then common ones that are no wider. */
+/**
+ * The fallback fonts for programs that ignore embedded fonts: the app's own font under its
+ * installed name, then common fonts that are no wider.
+ */
 const INSTALLED_FONTS =
   "'Source Sans 3', Calibri, Carlito, 'Noto Sans Devanagari', 'Nirmala UI', sans-serif";
 
@@ -45,7 +60,7 @@ function isMeasured(app: App): boolean {
   return refusalReason !== null || stepIndex in stepResults;
 }
 
-async function atRest({ shell, layout, signal }: Capture): Promise<void> {
+async function waitUntilStable({ shell, layout, signal }: Capture): Promise<void> {
   let seen = '';
   let quiet = { since: 0, frames: 0 };
   await until(() => {
@@ -60,11 +75,14 @@ async function atRest({ shell, layout, signal }: Capture): Promise<void> {
   }, signal);
 }
 
-/** Records the next frame of a canvas as SVG, by lending it another context. */
-async function recorded(canvas: HTMLCanvasElement): Promise<[Element, string]> {
+/**
+ * Records the next frame of a canvas as SVG, by temporarily replacing its drawing context with an
+ * `SvgContext`.
+ */
+async function recordCanvas(canvas: HTMLCanvasElement): Promise<[Element, string]> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // A painter at rest draws again on this event, within two frames.
+  // This event makes an idle canvas redraw itself within two frames.
   canvas.dispatchEvent(new Event('contextrestored'));
   await nextFrame();
   await nextFrame();
@@ -77,18 +95,19 @@ export async function captureSlide(capture: Capture, pageNumber?: number): Promi
   const { root } = layout;
   for (const size of SIZES) {
     layout.setSize(size);
-    await atRest(capture);
+    await waitUntilStable(capture);
     if (!layout.overflows) break;
   }
-  // The page lays itself out anew in the wider slide, and may then need a little more.
-  for (let tries = 0; tries < MAX_WIDENINGS && layout.widen(); tries++) await atRest(capture);
+  // Widen repeatedly, because the page reflows in the wider slide and may then need a little more
+  // width.
+  for (let tries = 0; tries < MAX_WIDENINGS && layout.widen(); tries++) await waitUntilStable(capture);
   const { fontFamily } = getComputedStyle(root);
   const fonts = await embeddedFontsStyle(fontFamily);
   const canvases = new Map(
-    await Promise.all(Array.from(root.querySelectorAll('canvas'), recorded)),
+    await Promise.all(Array.from(root.querySelectorAll('canvas'), recordCanvas)),
   );
   const state = shell.app.store.getState();
-  // A lesson has its title above its steps.
+  // Leave a lesson's title out of the footer, since the lesson already shows it above its steps.
   const ofRun = state.title ?? (inLesson(state) ? null : shell.screen.getState().subject);
   const subject = state.page === null ? ofRun : panelTitle(state.page, shell.language);
   const { name } = shell.words.app;

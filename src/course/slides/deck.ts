@@ -1,4 +1,7 @@
-/** Takes the player through its script, and makes a slide of each step. */
+/**
+ * Makes a deck of slides from the lesson, talk or demo that is playing. It drives the player
+ * through every step, captures each result, and finally restores the user's position.
+ */
 import { lessonsOf } from '../lesson/lessons.ts';
 import { isDone } from '../lesson/progress.ts';
 import { setDialStop } from '../../app/player/dial-stops.ts';
@@ -10,7 +13,10 @@ import type { Capture, Slide } from './capture.ts';
 import { withTalkCards } from './talk-cards.tsx';
 import { until } from './wait.ts';
 
-/** The indexes of the steps that can be shown by themselves. */
+/**
+ * Returns the indexes of the steps that define their own starting run, and so can be shown
+ * directly.
+ */
 const printableSteps = ({ steps }: Script): number[] =>
   steps.flatMap(({ start }, index) => (start ? [index] : []));
 
@@ -23,7 +29,10 @@ function finishStep({ store, player }: App, signal?: AbortSignal): Promise<void>
   }, signal);
 }
 
-/** Shows the end of what a clicker plays after a task. Returns false if the step has no task. */
+/**
+ * Shows the end of the solution to the current step's exercise. Returns false if there is no
+ * solution to show.
+ */
 async function showSolution(app: App, signal: AbortSignal): Promise<boolean> {
   const { grader } = lessonsOf(app);
   if (!grader.showSolution()) return false;
@@ -34,7 +43,10 @@ async function showSolution(app: App, signal: AbortSignal): Promise<boolean> {
   return true;
 }
 
-/** Returns to the user's step, with their answer or their attempt at its exercise. */
+/**
+ * Returns the player to the step that the user was at, with their answer or their attempt at its
+ * exercise.
+ */
 async function restore(app: App, { guided, run, playhead }: State): Promise<void> {
   const { player, actions, store } = app;
   if (!guided || store.getState().guided?.script !== guided.script) return;
@@ -46,7 +58,8 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
   setDialStop(app, guided.dialStop ?? 0);
   if (guided.chosenOption !== null) player.choose(guided.chosenOption);
   if (guided.phase === 'waiting') return;
-  // Finishing holds a step until a press, but a system's demo must play on.
+  // Do not finish a script with free input, such as a system's demo. Finishing pauses the step
+  // until the next click, but that demo must keep playing.
   if (guided.phase === 'done' && guided.script.inputMode !== 'free') await finishStep(app);
   if (guided.stopAt === null) actions.showRun(run, playhead);
   else actions.seekAndPause(playhead);
@@ -59,7 +72,8 @@ export async function captureDeck(
   const { shell, signal } = capture;
   const { app } = shell;
   const { store, player } = app;
-  // A system's demo starts once it is planned, in place of its question.
+  // Wait until the script has really started. A system's demo first shows a placeholder step
+  // (`question`) while its run is being planned.
   await until(() => ![undefined, 'question'].includes(store.getState().guided?.step.id), signal);
   const before = store.getState();
   const { script } = before.guided!;
@@ -70,7 +84,8 @@ export async function captureDeck(
   let previous = '';
   const addPage = async (): Promise<void> => {
     const slide = await captureSlide(capture, slides.length + (isTalk ? 2 : 1));
-    // A demo without closing words ends on its last step, which would give the same page twice.
+    // Skip a slide that repeats the previous one. This happens when a demo has no closing text and
+    // so ends on its last step.
     const { playhead, guided } = store.getState();
     const content = `${playhead} ${guided?.dialStop} ${slide.description}`;
     if (content !== previous) slides.push(slide);
@@ -83,7 +98,8 @@ export async function captureDeck(
       if (store.getState().guided?.script !== script) throw new Error('the script was left');
       player.goTo(index);
       const { prompt, pauseMs, isVerdict, dialStops = 1 } = script.steps[index]!;
-      // Such a step only asks for an action, and the next one tells its result.
+      // A step that only asks for an action and then advances gets just one slide, of its prompt.
+      // The next step shows the result.
       const leadsOn = prompt !== undefined && pauseMs === 0;
       const isReplacedByResult = isTalk && prompt !== undefined && isVerdict;
       if (prompt === 'answer' || leadsOn || isReplacedByResult) await addPage();

@@ -1,4 +1,7 @@
-/** Makes a picture or a deck behind a dialog that covers the page, and puts the page back as it was. */
+/**
+ * Exports the screen as a picture, or the playing script as a deck of slides. A modal dialog covers
+ * the page during the capture, and the page is restored afterwards.
+ */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { exactSeconds } from '../../ui/text/format.ts';
@@ -34,7 +37,10 @@ async function savePicture(capture: Capture, format: Format): Promise<void> {
   );
 }
 
-/** `startScript` starts what is to be printed, if that is not playing yet. */
+/**
+ * Saves the screen as a PNG or SVG file, or with 'print' shows a printable deck. `startScript`
+ * starts the lesson or demo to print, if it is not playing yet.
+ */
 export async function makeSlides(
   shell: ShellContext,
   format: Format,
@@ -55,7 +61,7 @@ export async function makeSlides(
   const root = createRoot(host);
   const close = (): void => {
     cancellation.abort();
-    // The page stays covered until it is put back.
+    // If the capture is still running, keep the dialog open until the page has been restored.
     if (isWorking) return;
     root.unmount();
     host.remove();
@@ -67,7 +73,8 @@ export async function makeSlides(
   };
   const layout = new SlideLayout();
   const capture = { shell, layout, signal };
-  // Steps start playback, which would make a slide depend on the speed of the device.
+  // Keep playback paused, although steps try to start it. Otherwise a slide's content would depend
+  // on the speed of the device.
   const pause = (): void => {
     if (store.getState().playing) store.setState({ playing: false });
   };
@@ -76,13 +83,15 @@ export async function makeSlides(
   try {
     show({ kind: 'working' });
     pause();
-    // What follows holds up the page, so the dialog must be painted first.
+    // Let the browser paint the dialog first, because the capture blocks the main thread.
     await nextFrame().then(nextFrame);
-    // A page hides the run, and Share stops the player.
+    // Close whatever is in the way: the Share panel pauses the player, and an open page hides the
+    // run. A page that is itself the subject stays open.
     if (isOfPage) actions.openPanel(page);
     else if (page !== null || format === 'print') actions.openPanel(null);
     startScript?.();
-    // A built-in lesson is written for presenter view's type. A recording may show anything.
+    // Use presenter view's large type only for built-in lessons, which are designed for it. A
+    // recorded demo may show content that would not fit.
     const source = store.getState().guided?.step.lessonPlace?.source;
     const isProjected = format === 'print' && typeof source === 'string';
     layout.enter(isProjected);

@@ -4,7 +4,7 @@ import { until } from './wait.ts';
 
 const HEIGHT = 720;
 const DENSITY = 2;
-/** Browsers refuse a canvas that is wider, or that has more pixels. */
+/** The largest canvas width and area that browsers accept. */
 const MAX_CANVAS = { width: 16_384, pixels: 16_000_000 };
 const CELL = 40;
 
@@ -17,8 +17,11 @@ function contextOf(width: number, height: number): CanvasRenderingContext2D {
 }
 
 /**
- * An image is decoded before its embedded fonts are. They then arrive one by one, with no event, and until then their
- * text is invisible. So one letter of each font file stands in a strip below the slide, and is waited for.
+ * Loads a slide as an image, and waits until its embedded fonts are ready.
+ *
+ * `decode()` resolves before the fonts have loaded. They arrive later without any event, and their
+ * text is invisible until then. So one letter from each font file is drawn in a strip below the
+ * slide, and the strip is polled until every letter is visible.
  */
 async function imageWithFonts(
   { svg, width }: Slide,
@@ -35,7 +38,7 @@ async function imageWithFonts(
   await image.decode();
   const probe = contextOf(letters.length * CELL, CELL);
   await until(() => {
-    // The margin keeps the slide's lower edge out of the probe.
+    // Shift by 4 px more, so that the slide's lower edge is not mistaken for a letter.
     probe.drawImage(image, 0, -HEIGHT - 4);
     return letters.every((_, i) => probe.getImageData(i * CELL, 0, CELL, CELL).data.some(Boolean));
   }, signal);

@@ -1,4 +1,4 @@
-/** The buttons that make slides, in Share and on the Teach page. */
+/** The buttons that make slides, in the Share panel and on the Teach page. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { TALKS, builtInLesson, stopsOf } from '../lesson/talks.ts';
@@ -56,7 +56,11 @@ export function ShareSlides() {
   );
 }
 
-/** Empty for what is open, or else a lesson's id or a talk's minutes. It outlives the page, which making slides closes. */
+/**
+ * A store with the selected subject of the slides: a lesson's id, a talk's length in minutes, or ''
+ * for whatever is open. It is kept outside the component, because making slides closes the Teach
+ * page.
+ */
 const subjectOf = perApp(() => createStore(() => ''));
 
 export function TeachSlides() {

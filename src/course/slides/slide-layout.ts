@@ -1,4 +1,12 @@
-/** Lays the page out as a 16:9 window would, whatever the size of the real one. */
+/**
+ * Temporarily lays the page out as it would be in a 16:9 window, whatever the size of the real
+ * window.
+ *
+ * Media queries and viewport units always refer to the real window, so the stylesheets are patched.
+ * Each media query about size is evaluated in a hidden iframe of the slide's size and replaced by
+ * its result, and viewport lengths are replaced by px. Every patch is recorded, so that `leave` can
+ * undo it.
+ */
 import { layoutWindow } from '../../ui/kit/use-breakpoint.ts';
 
 type Undo = () => void;
@@ -35,7 +43,10 @@ function fixLengths({ style }: CSSStyleRule, { innerWidth, innerHeight }: Window
   });
 }
 
-/** An empty frame of the slide's size answers the media queries in place of the window. */
+/**
+ * Switches the page into and out of slide layout. Media queries are evaluated against an empty
+ * iframe of the slide's size instead of the window.
+ */
 export class SlideLayout {
   readonly root = document.getElementById('root')!;
   private readonly frame = document.createElement('iframe');
@@ -44,7 +55,10 @@ export class SlideLayout {
   private readonly undo: Undo[] = [];
   private widening = 0;
 
-  /** `isProjected` gives a lesson's step the type of presenter view, and leaves it one picture. */
+  /**
+   * Switches the page to slide layout. With `isProjected`, a lesson step uses the large type of
+   * presenter view and shows only one picture.
+   */
   enter(isProjected: boolean): void {
     this.frame.className = 'slide-window';
     this.footer.className = 'slide-footer';
@@ -61,7 +75,7 @@ export class SlideLayout {
   }
 
   fixNewStylesheets(): void {
-    // The frame has no size until the page is laid out.
+    // Force a layout, because the iframe has no size until then.
     this.frame.getBoundingClientRect();
     const view = this.frame.contentWindow!;
     for (const sheet of document.styleSheets) {
@@ -79,7 +93,7 @@ export class SlideLayout {
     this.root.style.setProperty('--slide-size', String(factor));
   }
 
-  /** True if a part of the slide would have to be scrolled. */
+  /** True if some part of the slide overflows vertically and would need scrolling. */
   get overflows(): boolean {
     return [...this.root.querySelectorAll('.stage, .stage *, [data-slide=grows]')].some(
       (part) =>
@@ -88,7 +102,10 @@ export class SlideLayout {
     );
   }
 
-  /** Widens the slide by what a page, such as a long whiteboard, hides by scrolling sideways. Returns false if nothing. */
+  /**
+   * Widens the slide by the width that a page, such as a long whiteboard, hides behind a horizontal
+   * scrollbar. Returns false if nothing is hidden.
+   */
   widen(): boolean {
     const hidden = [...this.root.querySelectorAll('[data-slide=page] section')].map((part) =>
       /auto|scroll/.test(getComputedStyle(part).overflowX)

@@ -20,7 +20,7 @@ export function SlidesDialog(props: {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     dialog.current!.showModal();
-    // The page's shortcuts would change the run.
+    // Keep key presses from reaching the page, whose keyboard shortcuts would change the run.
     dialog.current!.addEventListener('keydown', (event) => event.stopPropagation());
   }, []);
   const printPages = async (): Promise<void> => {

@@ -1,4 +1,7 @@
-/** A talk's first and last slides. On screen they are dialogs, which lie outside what a slide draws. */
+/**
+ * Captures the opening and closing slides of a classroom talk. On screen they are dialogs outside
+ * the captured root element, so they are rendered into it temporarily.
+ */
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
@@ -33,7 +36,9 @@ async function captureCard(
   }
 }
 
-/** `steps` are numbered from 2. */
+/**
+ * Adds the talk's opening and closing slides around `steps`, whose page numbers must start at 2.
+ */
 export async function withTalkCards(
   capture: Capture,
   minutes: number,

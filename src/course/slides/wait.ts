@@ -1,11 +1,17 @@
-/** Counted in frames, so that time in a background tab is not. About two minutes. */
-const MOST_FRAMES = 7200;
+/**
+ * The timeout for `until`, about two minutes. It is counted in animation frames, so that time spent
+ * in a background tab does not count.
+ */
+const MAX_FRAMES = 7200;
 
 export const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
 
-/** Asks once a frame. Rejects if it is cancelled, or the answer stays no. */
+/**
+ * Polls `isReady` on every animation frame until it returns true. Rejects if `signal` is aborted or
+ * the wait times out.
+ */
 export async function until(isReady: () => boolean, signal?: AbortSignal): Promise<void> {
-  for (let frame = 0; frame < MOST_FRAMES; frame++) {
+  for (let frame = 0; frame < MAX_FRAMES; frame++) {
     await nextFrame();
     signal?.throwIfAborted();
     if (isReady()) return;

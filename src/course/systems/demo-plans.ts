@@ -3,7 +3,10 @@ import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 type PlanListener = (plan: DemoPlan) => void;
 
-/** Plans one system's demos in a worker, one at a time, and keeps the plans until `clear`. */
+/**
+ * Computes and caches the plans of one system's demos. A plan holds the simulated time and values
+ * of each step. Plans are computed in a worker, one at a time, and kept until `clear` is called.
+ */
 export class DemoPlans {
   private readonly runner = createTaskRunner({ maxWorkers: 1 });
   private readonly plans = new Map<string, DemoPlan>();
@@ -14,7 +17,10 @@ export class DemoPlans {
     this.onError = onError;
   }
 
-  /** A request that needs the worker replaces the one before. Without `onPlan`, it only plans ahead. */
+  /**
+   * Passes a demo's plan to `onPlan`, at once if it is cached. Otherwise starts computing it, which
+   * replaces any pending request. Without `onPlan`, this only prefetches the plan.
+   */
   get(input: DemoInput, onPlan?: PlanListener): void {
     const { id } = input.demo;
     const known = this.plans.get(id);

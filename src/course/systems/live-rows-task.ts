@@ -7,7 +7,10 @@ export interface LiveRowsInput {
   readonly at: Micros;
 }
 
-/** Measures several runs at one moment. While the moment moves forward, it resumes the simulations of the last call. */
+/**
+ * Returns a function that measures several runs at the same simulated time. It keeps the
+ * simulations of its previous call, and continues them if the time has moved forward.
+ */
 export function createRowMeasurer() {
   let previous = new Map<string, { simulation: Simulation; otherRuns: OtherRuns }>();
   return ({ runs, readings, at }: LiveRowsInput): Record<string, number | null>[] => {

@@ -20,7 +20,11 @@ interface Picture {
   readonly draw: (text: GalleryMessages['pictures']) => ReactNode;
 }
 
-/** Each system's problem as a sketch of 336 by 94 units. A sketch is not a run, so it carries no figure. */
+/**
+ * The illustration on each system's card in the gallery, in a view box of 336 by 94 units. These
+ * are fixed sketches of the system's problem and not simulation results, so they show no measured
+ * numbers.
+ */
 export const PICTURES: readonly Picture[] = [
   {
     system: 'trains',

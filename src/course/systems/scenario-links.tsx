@@ -9,7 +9,10 @@ import { useSubject } from '../../ui/kit/use-subject.ts';
 import { DecisionsLink } from './decisions/decisions-link.tsx';
 import '../../ui/mode/dials.css';
 
-/** What a scenario offers that is no system: its operators' decisions, and whether its money adds up. */
+/**
+ * Shows the links for a scenario that is not a built-in system: its operators' decisions, and its
+ * checks of whether the money adds up.
+ */
 export function ScenarioLinks() {
   const { openPanel } = useActions();
   const name = useApp(({ scenario }) => scenario.name);

@@ -1,4 +1,4 @@
-/** The systems and their demos, as the search finds them. */
+/** Builds the search entries for the built-in systems and their demos. */
 import { BUILT_IN_SYSTEMS } from '../content/systems/index.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { withoutPlaceholders } from '../../ui/kit/search-entry.ts';

@@ -1,4 +1,7 @@
-/** The shapes of the gallery's pictures. Each is placed by its centre, and coloured by the name of a design token. */
+/**
+ * The SVG shapes from which the pictures in the gallery of systems are built. Each shape is
+ * positioned by its centre, and its `tone` is the name of a CSS colour variable.
+ */
 type Tone =
   | 'ink'
   | 'ink2'
@@ -22,7 +25,7 @@ interface Placed {
 const MIDDLE = 47;
 const colour = (tone: Tone): string => `var(--${tone})`;
 
-/** Without `y`, a label stands at the foot of the picture. */
+/** Draws centred text. Without `y`, it is placed at the bottom of the picture. */
 export function Label({ x, y = 78, tone = 'ink2', text }: Placed & { readonly text: string }) {
   return (
     <text x={x} y={y + 5} textAnchor="middle" fill={colour(tone)}>
@@ -111,7 +114,7 @@ export function CutLink({ x, y = MIDDLE }: Placed) {
   );
 }
 
-/** A negative `length` points to the left. */
+/** Draws a horizontal arrow. It points right, or left if `length` is negative. */
 export function Arrow({
   x,
   y = MIDDLE,

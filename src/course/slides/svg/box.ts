@@ -1,4 +1,4 @@
-/** Draws a CSS box: its sharp shadows, background and borders. */
+/** Draws an element's CSS box as SVG: its unblurred shadows, background, borders and outline. */
 import { argumentsOf, painted, paintOf, pixels, split } from './css-values.ts';
 import { linearGradient } from './gradient.ts';
 import { group, placeOf, rounded, tag } from './markup.ts';
@@ -15,7 +15,10 @@ const SIDES = ['top', 'right', 'bottom', 'left'];
 const pathOf = (...parts: readonly (string | number)[]): string =>
   parts.map((part) => (typeof part === 'number' ? rounded(part) : part)).join(' ');
 
-/** The box's rounded edge as path data, moved inwards by `inset`. */
+/**
+ * Returns SVG path data for the box's rounded outline, shrunk by `inset` and shifted by `dx` and
+ * `dy`.
+ */
 export function edgeOf({ rect, style }: Box, inset = 0, dx = 0, dy = 0): string {
   const shorter = Math.min(rect.width, rect.height);
   const [a = 0, b = 0, c = 0, d = 0] = CORNERS.map((corner) => {
@@ -34,7 +37,9 @@ export function edgeOf({ rect, style }: Box, inset = 0, dx = 0, dy = 0): string 
   );
 }
 
-/** Path data for a `clip-path: polygon()`, or null for any other value. */
+/**
+ * Returns SVG path data for the box's `clip-path: polygon()`, or null for any other `clip-path`.
+ */
 export function polygonOf({ rect, style }: Box): string | null {
   if (!style.clipPath.startsWith('polygon')) return null;
   const points = argumentsOf(style.clipPath).flatMap((point) => {
@@ -44,7 +49,10 @@ export function polygonOf({ rect, style }: Box): string | null {
   return pathOf('M', ...points, 'Z');
 }
 
-/** Blurred shadows are left out: they would need filters, which printing turns into pixels. */
+/**
+ * Draws the box's inset or outer shadows. Blurred shadows are left out, because they would need SVG
+ * filters, which printing rasterizes.
+ */
 function shadows(box: Box, isInset: boolean): string {
   const drawn = split(box.style.boxShadow, ',').map((shadow) => {
     const [colour = '', ...lengths] = split(shadow, ' ');
@@ -68,7 +76,7 @@ function gradients({ rect, style }: Box, definitions: Definitions): string {
     const x = rect.x + pixels(left, rect.width - width);
     const tile = new DOMRect(x, rect.y + pixels(top, rect.height - height), width, height);
     const fill = linearGradient(image, tile, definitions);
-    if (layer(style.backgroundRepeat)[0] === 'no-repeat' || size.every((one) => one === '100%'))
+    if (layer(style.backgroundRepeat)[0] === 'no-repeat' || size.every((length) => length === '100%'))
       return tag('rect', { ...placeOf(tile), fill });
     const transform = `translate(${-tile.x} ${-tile.y})`;
     const pattern = definitions.add(
@@ -99,7 +107,8 @@ function borders(box: Box, definitions: Definitions): string {
   const lines = SIDES.map((side) => lineOf(box.style, `border-${side}`));
   if (new Set(lines.map(({ draw }) => draw(''))).size === 1)
     return lines[0]!.draw(edgeOf(box, lines[0]!.width / 2));
-  // Mitres matter only in a box that is mostly border, such as a CSS triangle.
+  // The sides differ, so draw each separately. Mitred corners are drawn only for a box that is
+  // mostly border, such as a CSS triangle.
   const { left, top, right, bottom, width, height } = box.rect;
   const [t = 0, r = 0, b = 0, l = 0] = lines.map((line) => line.width);
   const depth = Math.min(width / (l + r), height / (t + b));

@@ -1,4 +1,4 @@
-/** Reads computed CSS values. */
+/** Parses computed CSS values (colours, lengths and transforms) for the SVG export of slides. */
 import { sum } from 'd3-array';
 import type { Attributes } from './markup.ts';
 
@@ -32,12 +32,13 @@ function inRgb(colour: string): string {
   return `rgba(${red}, ${green}, ${blue}, ${alpha! / 255})`;
 }
 
+/** Returns the SVG attributes that fill or stroke a shape with a computed CSS colour. */
 export function painted(part: 'fill' | 'stroke', value: string): Attributes {
   const { colour, opacity } = paintOf(value);
   return { [part]: colour, [`${part}-opacity`]: opacity > 0 && opacity < 1 && opacity };
 }
 
-/** Splits at the separators that stand outside parentheses. */
+/** Splits a CSS value at each separator that is outside parentheses. */
 export function split(value: string, separator: ',' | ' '): string[] {
   const parts = [''];
   let depth = 0;
@@ -52,19 +53,28 @@ export function split(value: string, separator: ',' | ' '): string[] {
 export const argumentsOf = (call: string): string[] =>
   split(call.slice(call.indexOf('(') + 1, -1), ',');
 
-/** Resolves a length, a percentage of `whole`, or a `calc()` that adds the two. */
+/**
+ * Converts a CSS length to px. It also accepts a percentage of `whole`, or a `calc()` that adds a
+ * length and a percentage.
+ */
 export function pixels(value: string, whole = 0): number {
   const terms = value.replaceAll(' ', '').matchAll(/(-?[\d.]+(?:e[-+]?\d+)?)(%?)/g);
   return sum([...terms], ([, amount, percent]) => Number(amount) * (percent ? whole / 100 : 1));
 }
 
-/** `rotate`, `scale` and `transform` as one matrix, about the element's origin. */
+/**
+ * Combines the `rotate`, `scale` and `transform` properties into one matrix, relative to the
+ * element's transform origin.
+ */
 export function matrixOf({ rotate, scale, transform }: CSSStyleDeclaration): DOMMatrix {
   const [x = 1, y = x] = scale === 'none' ? [] : scale.split(' ').map(Number);
   return new DOMMatrix().rotate(pixels(rotate)).scale(x, y).multiply(new DOMMatrix(transform));
 }
 
-/** An SVG `transform` that applies `matrix` about the `transform-origin` within `box`. */
+/**
+ * Returns an SVG `transform` that applies the matrix around the element's `transform-origin`, which
+ * is relative to `box`.
+ */
 export function aboutOrigin(
   { a, b, c, d, e, f }: DOMMatrix,
   style: CSSStyleDeclaration,

@@ -1,4 +1,12 @@
-/** Redraws a part of the page as plain SVG shapes and text, in the window's coordinates. It knows no screen. */
+/**
+ * Redraws any DOM subtree as plain SVG shapes and text, because slide programs do not render
+ * `foreignObject`.
+ *
+ * The browser has already done the layout, so each element is measured and drawn at its viewport
+ * coordinates with its computed style. SVG has no z-index, so stacking is emulated: positioned
+ * elements are collected as layers of their nearest stacking context, sorted by z-index, and
+ * wrapped in the clip paths of the ancestors that they were lifted out of.
+ */
 import { drawBox, edgeOf, polygonOf } from './box.ts';
 import type { Box } from './box.ts';
 import { aboutOrigin, matrixOf } from './css-values.ts';
@@ -23,13 +31,17 @@ interface Context {
   readonly clips: readonly string[];
   /** The boxes of all ancestors that hide their overflow. */
   readonly viewports: readonly DOMRect[];
+  /** True if an ancestor has `text-decoration: line-through`. */
   readonly isStruck: boolean;
 }
 
 const overlap = (a: DOMRect, b: DOMRect): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-/** A pseudo-element cannot be measured, so a real element with its styles takes its place for a moment. */
+/**
+ * Draws a `::before` or `::after` pseudo-element. It cannot be measured, so it is temporarily
+ * replaced by a real element with the same styles.
+ */
 function drawPseudo(element: HTMLElement, which: 'before' | 'after', context: Context): string {
   const style = getComputedStyle(element, `::${which}`);
   const text = /^"((?:[^"\\]|\\.)*)"/.exec(style.content)?.[1];
@@ -79,7 +91,7 @@ function drawContent(element: Styled, box: Box, context: Context): string {
 
 function maskOf({ rect, style }: Box, definitions: Definitions): string | false {
   if (!style.maskImage?.includes('linear-gradient(')) return false;
-  // A CSS mask goes by opacity, and an SVG mask by brightness.
+  // Make the gradient white, because a CSS mask uses alpha whereas an SVG mask uses luminance.
   const white = style.maskImage.replaceAll(/(rgba?\()\d+, \d+, \d+/g, '$1 255, 255, 255');
   const fill = linearGradient(white, rect, definitions);
   const place = placeOf(rect);
@@ -123,7 +135,10 @@ function drawUntransformed(element: Styled, outer: Context, isStacking: boolean)
   );
 }
 
-/** The element is measured with its transform switched off, and the transform is applied to the drawing. */
+/**
+ * Draws an element that has a CSS transform. It is measured with the transform switched off, and
+ * the transform is then applied to the drawing.
+ */
 function drawTransformed(element: Styled, matrix: DOMMatrix, context: Context): string {
   element.dataset['slideUpright'] = '';
   try {
@@ -138,7 +153,10 @@ function drawTransformed(element: Styled, matrix: DOMMatrix, context: Context): 
   }
 }
 
-/** Returns the element's markup, unless it is positioned: then it joins the context's layers. */
+/**
+ * Returns the element's SVG markup. A positioned element, or one that forms a stacking context, is
+ * added to `context.layers` instead, and '' is returned.
+ */
 function draw(element: Styled, context: Context): string {
   const style = getComputedStyle(element);
   const isForScreenReaders = style.clipPath === 'inset(50%)';
@@ -161,7 +179,10 @@ function draw(element: Styled, context: Context): string {
   return '';
 }
 
-/** `canvases` has the drawing of each canvas, as markup. */
+/**
+ * Returns SVG markup that redraws `element` and its descendants. `canvases` supplies the markup for
+ * each canvas inside it.
+ */
 export function drawElement(element: HTMLElement, canvases: Context['canvases']): string {
   const definitions = new Definitions();
   const context = { definitions, canvases, layers: [], clips: [], viewports: [], isStruck: false };

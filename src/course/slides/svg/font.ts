@@ -1,7 +1,7 @@
 /** Embeds the page's fonts in an exported image. */
 import { base64 } from '@scure/base';
 
-/** The page's @font-face rules. Throws if a stylesheet is cross-origin. */
+/** Returns the page's @font-face rules. Throws if a stylesheet is cross-origin. */
 function faces(): readonly CSSFontFaceRule[] {
   return Array.from(document.styleSheets, ({ cssRules }) => [...cssRules])
     .flat()

@@ -9,7 +9,10 @@ const DEGREES: Readonly<Record<string, number>> = {
   'to left': 270,
 };
 
-/** Defines a CSS linear gradient over `box`, and returns its reference. */
+/**
+ * Converts a CSS linear gradient over `box` to an SVG definition, and returns the `url(#id)` that
+ * refers to it.
+ */
 export function linearGradient(value: string, box: DOMRect, definitions: Definitions): string {
   const parts = argumentsOf(value);
   const direction = /^to |deg$/.test(parts[0]!) ? parts.shift()! : 'to bottom';

@@ -61,7 +61,8 @@ function inlineStyle(copy: Element, style: CSSStyleDeclaration): boolean {
       : STROKE_DEFAULTS;
   for (const [name, usual] of Object.entries(styles)) {
     const value = plain(style.getPropertyValue(name));
-    // A `tspan` would inherit its text's value in place of the usual one.
+    // Keep default values on a `tspan`, which would otherwise inherit a different value from its
+    // `text` element.
     if (value === '' || (value === usual && copy.localName !== 'tspan')) copy.removeAttribute(name);
     else copy.setAttribute(name, value);
   }
@@ -83,7 +84,10 @@ export function scaledPath(data: string, x: number, y: number): string {
   });
 }
 
-/** Many programs ignore `vector-effect`, so stretch the coordinates instead of the drawing. */
+/**
+ * Emulates `vector-effect: non-scaling-stroke`, which many programs ignore, by scaling the shape's
+ * coordinates instead of the whole shape.
+ */
 function unscaleStroke(shown: SVGGraphicsElement, copy: Element): void {
   const { a: x, d: y } = shown.getCTM() ?? new DOMMatrix();
   if (copy.matches('circle, ellipse, [d*=a i]') || x * y === 0)
@@ -107,7 +111,10 @@ function inlineTransform(shown: SVGGraphicsElement, copy: Element, style: CSSSty
     unscaleStroke(shown, copy);
 }
 
-/** SVG 1.1 has no `paint-order`, and would draw a label's halo over its letters. */
+/**
+ * Draws a label's outline (its halo) as a separate copy behind the label. SVG 1.1 has no
+ * `paint-order`, and would draw the outline over the letters.
+ */
 function separateHalo(text: Element): void {
   const halo = text.cloneNode(true) as Element;
   halo.setAttribute('aria-hidden', 'true');

@@ -1,4 +1,6 @@
-/** Draws text line by line, where the browser laid it out. */
+/**
+ * Draws the page's text as SVG, one line at a time, at the positions where the browser laid it out.
+ */
 import { escaped } from '../../../ui/map/render/svg-context.ts';
 import type { Box } from './box.ts';
 import { painted, paintOf, pixels } from './css-values.ts';
@@ -7,7 +9,9 @@ import type { Attributes } from './markup.ts';
 
 let ruler: CanvasRenderingContext2D | undefined;
 
-/** The baseline of a line that is centred in `rect`. */
+/**
+ * Returns the y coordinate of the baseline of a line of text that is vertically centred in `rect`.
+ */
 function baselineOf({ rect, style }: Box): number {
   ruler ??= document.createElement('canvas').getContext('2d')!;
   ruler.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
@@ -57,7 +61,7 @@ export function drawText(
 ): string {
   const lines = linesOf(node).map((line) => {
     const rect = line.getBoundingClientRect();
-    // The length keeps a line in its place where another font stands in for ours.
+    // Fix the line's width, so that it still fits if the viewer substitutes another font.
     const fit = { textLength: rect.width, lengthAdjust: 'spacingAndGlyphs' };
     const more = { ...fit, 'text-decoration': isStruck && 'line-through' };
     return isInView(rect) ? drawLine(line.toString(), { rect, style }, more) : '';
@@ -65,7 +69,10 @@ export function drawText(
   return lines.join('');
 }
 
-/** The value of a form field, which is in no text node. A slider's value stands in its label. */
+/**
+ * Draws the value of a form field, which is not in any text node. Sliders are skipped, because
+ * their labels show their values.
+ */
 export function drawField(field: HTMLInputElement | HTMLSelectElement, box: Box): string {
   const { rect, style } = box;
   const x = rect.x + field.clientLeft + pixels(style.paddingLeft);

@@ -10,7 +10,7 @@ function useHasDecisions(): boolean {
   const record = useShell().system?.record;
   return useApp(({ run, scenario }) =>
     [scenario, run.scenario, record?.freePlay ? '' : record?.scenario].some(
-      (one) => typeof one === 'object' && one.timeline.some(({ id, by }) => id && by),
+      (candidate) => typeof candidate === 'object' && candidate.timeline.some(({ id, by }) => id && by),
     ),
   );
 }

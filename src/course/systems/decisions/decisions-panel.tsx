@@ -88,7 +88,7 @@ function useSeen(decisions: readonly Decision[]): (decision: Decision) => string
   const before = ({ at }: Decision): Micros => Math.max(0, at - 1);
   const explained = decisions.filter(templateOf);
   const all = system?.record.readings ?? {};
-  const names = explained.flatMap((one) => readingsInTemplate(templateOf(one)!));
+  const names = explained.flatMap((decision) => readingsInTemplate(templateOf(decision)!));
   const readings = withResultParts(pickReadings(all, names));
   const times = explained.map(before).toSorted((a, b) => a - b);
   const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);

@@ -15,8 +15,9 @@ export function decisionsOf(run: Run): Decision[] {
 }
 
 /**
- * The system's scenario as it is written, or null if `run` plays that already. Free play starts from a demo's variant
- * without its scripted faults, and the decisions are answers to those faults.
+ * Returns a run of the system's complete scripted scenario, or null if `run` already is that. In
+ * free play the scripted faults are removed, so the operators' decisions, which respond to those
+ * faults, would make no sense.
  */
 export function wholeStoryOf(run: Run): Run | null {
   const scenario = withoutVariant(run.scenario);
@@ -43,7 +44,7 @@ export function changeDecision(
 ): SettingChange {
   const path = `timeline.${id}.${'at' in to ? 'at' : 'off'}`;
   const settings = run.settings.filter((setting) => setting.path !== path);
-  const { at, off = false } = decisionsOf({ ...run, settings }).find((one) => one.id === id) ?? {};
+  const { at, off = false } = decisionsOf({ ...run, settings }).find((decision) => decision.id === id) ?? {};
   const [value, usual] = 'at' in to ? [to.at, at] : [to.off, off];
   return { path, value: value === usual ? null : value };
 }

@@ -2,10 +2,16 @@ import { delayRangeOf, mainDemos } from '../../../engine/internal.ts';
 import type { Scenario, SystemRecord } from '../../../engine/internal.ts';
 import type { StoryMessages } from './text/en.ts';
 
-/** Several times the delay across India. A cable's length on the map would not suggest it. */
+/**
+ * The one-way delay from which a cable is labelled as slow. It is several times the delay across
+ * India, so the cable's length on the map cannot explain it.
+ */
 const SLOW_MS = 100;
 
-/** The one-way delay of each cable that is slow, or whose speed the story's strategies change. Undefined if there is none. */
+/**
+ * Returns map labels with the one-way delay of each cable that is slow, or whose delay differs
+ * between the system's main demos. Returns undefined if there is no such cable.
+ */
 export function cableDelaysOf(
   text: StoryMessages,
   system: SystemRecord,

@@ -3,7 +3,11 @@ import { count } from '../../../ui/text/format.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { useStory } from './use-story.ts';
 
-/** Free play starts before the demo did. A system in which nothing happens until then says how long that is. */
+/**
+ * Counts down the seconds until the demo's events begin. Free play starts earlier than the demo,
+ * and in some systems nothing happens until then. Only systems that have a `countdown` text show
+ * this.
+ */
 export function Countdown() {
   const { demo, message } = useStory();
   const seconds = useApp(({ playhead }) =>

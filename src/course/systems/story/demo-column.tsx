@@ -1,4 +1,7 @@
-/** The column while the story is told: the question, the steps of a demo and its rule, and the table. */
+/**
+ * The side column of a system's page while its demos play. It shows the prediction question, or the
+ * current demo's steps and conclusion, and the table of results.
+ */
 import type { DemoMoment } from '../../../engine/internal.ts';
 import { filled } from '../../../ui/text/readings.ts';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -31,7 +34,8 @@ export function DemoColumn({ text }: StoryProps) {
     );
   const setting =
     message(`chapter.${chapter?.id}.setting`) ?? message('setting') ?? message('summary') ?? '';
-  // A later strategy's question says what has changed, which the setting would contradict.
+  // Hide the description of the setting when predicting a later strategy. That question says what
+  // has changed, which the description would contradict.
   const isAskedAgain = isPredicting && !opensPart(system, demo!);
   return (
     <>
@@ -57,7 +61,7 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
   const headline = sentences({ ...plan.end, textKeys: [`demo.${demo.id}.rule`] });
   const ending = sentences(plan.end);
   const isMissed = plan.missedStep !== null;
-  // A demo without closing words ends on its last caption.
+  // A demo with no closing text keeps showing its last caption.
   const showsEnding = isAtEnd && (isMissed || headline !== '' || ending !== '' || result !== null);
   const moment = plan.steps[step];
   const earlier = plan.steps

@@ -1,4 +1,8 @@
-/** Compiles a planned demo to a script: one step for the way to each of its moments, and one for its ending. */
+/**
+ * Converts a planned demo of a system into a script for the player. The plan lists "moments", which
+ * are the simulated times that have a caption. The script has one step that plays up to each
+ * moment, and a final step for the ending.
+ */
 import type { Script, ScriptState, Step } from '../../../app/player/script.ts';
 import type { App } from '../../../app/state/app.ts';
 import { isSameRun, SECOND } from '../../../engine/internal.ts';
@@ -9,13 +13,22 @@ export interface PlannedDemo {
   readonly plan: DemoPlan;
 }
 
-/** How long the run stands still at a step, so that its caption and the picture can be read together. */
+/**
+ * How long playback pauses at each step, so that the user can read the caption and look at the
+ * picture.
+ */
 const READING_MS = 2500;
-/** The real time from one step to the next, and its limit if the demo sets a speed. */
+/**
+ * The wall-clock seconds from one step to the next: the usual target, and the maximum if the demo
+ * asks for a particular speed.
+ */
 const SECONDS_BETWEEN = { usual: 3, most: 6 };
 const SPEEDS = [1 / 100, 1 / 40, 1 / 20, 1 / 10, 1 / 4, 1 / 2, 1, 2, 4, 10, 20];
-/** Of a longer wait, only the end is played. */
-const LONGEST_PLAYED: Micros = 60 * SECOND;
+/**
+ * The most simulated time that is played between two steps. If the gap is longer, its beginning is
+ * skipped.
+ */
+const MAX_PLAYED_GAP: Micros = 60 * SECOND;
 
 function speedOver(length: Micros, wanted: number | null): number {
   const seconds = length / SECOND;
@@ -25,13 +38,19 @@ function speedOver(length: Micros, wanted: number | null): number {
 
 export const momentsOf = ({ steps, end }: DemoPlan): DemoMoment[] => [...steps, end];
 
-/** Pauses at a step, or at the ending if `index` is past the last. */
+/**
+ * Jumps to the step at `index` and pauses there. An index one past the last step means the demo's
+ * ending.
+ */
 export function seekStep({ player, actions }: App, plan: DemoPlan, index: number): void {
   player.goTo(index);
   actions.seekAndPause(momentsOf(plan)[index]!.at);
 }
 
-/** Skips to the step after `shown`, unless the player is still on its way to one. */
+/**
+ * Skips to the step after the one at index `shown`. Does nothing if the player is still seeking, or
+ * has already reached that step.
+ */
 export function skipAhead(app: App, plan: DemoPlan, shown: number): void {
   const { isSeeking, playing, playhead, guided } = app.store.getState();
   const index = shown + 1;
@@ -45,7 +64,10 @@ export function seekTime({ player, actions }: App, plan: DemoPlan, time: Micros)
   actions.seekAndPause(time);
 }
 
-/** Whoever changes the run has taken it over. */
+/**
+ * Returns true if the user has changed the run or started a comparison, which ends the scripted
+ * demo.
+ */
 const isTakenOver = (now: ScriptState, before: ScriptState, run: Run): boolean =>
   now.comparedRuns.length > before.comparedRuns.length ||
   (now.run !== before.run && !isSameRun(now.run, run));
@@ -59,11 +81,12 @@ export function demoScript(
   const moments = momentsOf(plan);
   const steps = moments.map(({ at, run, speed }, index): Step => {
     const previous = moments[index - 1];
-    // The previous caption is not true of a run with other settings, so such a step is jumped to.
+    // If the step uses a different run, jump straight to its moment. Playing up to it would leave
+    // the previous caption over a run that it does not describe.
     const from =
       previous && previous.run !== run
         ? at
-        : Math.max(previous?.at ?? demo.from, at - LONGEST_PLAYED);
+        : Math.max(previous?.at ?? demo.from, at - MAX_PLAYED_GAP);
     return {
       id: String(index),
       start: { at: from },
@@ -93,7 +116,8 @@ export function demoScript(
       const { playhead } = now;
       if (isTakenOver(now, before, run)) return player.stop();
       if (prompt === 'exit' && now.playing && !before.playing) return player.goTo(0);
-      // Inspect and the arrow keys move the playhead too.
+      // Keep the current step in sync when the playhead is moved from elsewhere, such as by Inspect
+      // or the arrow keys.
       const isInStep = playhead >= (moments[index - 1]?.at ?? 0) && playhead <= at;
       if (isInStep || playhead === before.playhead || now.violationMoment !== null) return;
       if (playhead > plan.end.at) player.stop();
@@ -106,7 +130,10 @@ export function demoScript(
   };
 }
 
-/** Holds a demo's run at its start, while its part is introduced or its outcome predicted. */
+/**
+ * Returns a script that holds a demo's run at its start, while the page introduces the demo or asks
+ * for a prediction.
+ */
 export function questionScript(
   { player }: App,
   { demo, plan }: PlannedDemo,

@@ -24,7 +24,10 @@ export function demoLabel(
   };
 }
 
-/** A row for each demo of the chapter. In the summary, every row has the figures of its demo's end. */
+/**
+ * A table with a row for each demo of the chapter. In the final summary, every row shows the
+ * metrics at the end of its demo.
+ */
 export function DemoTable({ text, chapter }: StoryProps & { readonly chapter: Chapter }) {
   const {
     story,

@@ -1,4 +1,7 @@
-/** Your turn: one control, on which each try leaves its outcome and its price. */
+/**
+ * A system's "Your turn" exercise. The learner picks one of several options, and each option that
+ * has been tried shows whether it meets the goal and what it costs.
+ */
 import { useId } from 'react';
 import { filled } from '../../../ui/text/readings.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
