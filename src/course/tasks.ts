@@ -10,7 +10,10 @@ import type { LessonReadingsInput } from './lesson/tasks.ts';
 import { createRowMeasurer } from './systems/live-rows-task.ts';
 import type { LiveRowsInput } from './systems/live-rows-task.ts';
 
-/** The course's tasks, for one worker. `lessonReadings` and `liveRows` resume that worker's last simulation. */
+/**
+ * Creates the course's background tasks for one worker. `lessonReadings` and `liveRows` keep state,
+ * so that they can continue the worker's last simulation.
+ */
 export function createCourseTasks() {
   const evaluator = new LessonEvaluator();
   const measureRows = createRowMeasurer();

@@ -48,13 +48,8 @@ function Heading(props: {
   );
 }
 
-function Ask({ text }: { readonly text: AskMessages }) {
-  const shell = useShell();
-  const { app, screen, language } = shell;
-  const { query, setQuery, keepQuery } = useQuery();
-  const headingId = useId();
-  const field = useRef<HTMLInputElement>(null);
-  const list = useRef<HTMLOListElement>(null);
+/** Loads the search index, and searches it again whenever the query changes or the index grows. */
+function useSearch(query: string, language: Language) {
   const isLoaded = usePanelChunk(loadEntries) !== null;
   const entries = library.entriesIn(language);
   const progress = useStore(library.progress);
@@ -71,6 +66,17 @@ function Ask({ text }: { readonly text: AskMessages }) {
   useEffect(() => {
     if (isSearching) void library.loadAll().then(() => setSettled(true));
   }, [isSearching]);
+  return { found, entries, languageCount, isLoaded, isSettled };
+}
+
+function Ask({ text }: { readonly text: AskMessages }) {
+  const shell = useShell();
+  const { app, screen, language } = shell;
+  const { query, setQuery, keepQuery } = useQuery();
+  const headingId = useId();
+  const field = useRef<HTMLInputElement>(null);
+  const list = useRef<HTMLOListElement>(null);
+  const { found, entries, languageCount, isLoaded, isSettled } = useSearch(query, language);
   useEffect(() => {
     field.current?.focus();
     return takeKeys(screen, { '/': () => field.current?.focus() });

@@ -181,7 +181,9 @@ function Content(props: {
   if (hasCrashed) return <Problem open={open}>{text.problems.crashed}</Problem>;
   if (line === null) return null;
   if (unknownClientControl && 'client' in unknownClientControl)
-    return <Problem open={open}>{text.problems.unknown({ text: unknownClientControl.client })}</Problem>;
+    return (
+      <Problem open={open}>{text.problems.unknown({ text: unknownClientControl.client })}</Problem>
+    );
   const dial = options.view !== 'map' && figure.lesson && dialAt(figure.lesson, stepIndex);
   // Leave out the verdicts for a diagram or a dial, which show their own, and for a comparison,
   // since one verdict cannot describe two runs.
@@ -250,4 +252,8 @@ function Credit({ lesson }: Pick<FigureRun, 'lesson'>) {
  * The notices after which the app falls back to a different run. A figure shows an error instead,
  * so that the fallback is not mistaken for the embedded run.
  */
-const FAILURE_NOTICES: readonly (string | undefined)[] = ['runFailed', 'runFailedFresh', 'notFetched'];
+const FAILURE_NOTICES: readonly (string | undefined)[] = [
+  'runFailed',
+  'runFailedFresh',
+  'notFetched',
+];

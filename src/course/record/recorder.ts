@@ -229,7 +229,8 @@ class Recorder {
     const known = this.scene.run;
     const fields = changedFields(known, run);
     if (fields) return this.recordReplay(fields);
-    const isNew = (intervention: Intervention) => !known.interventions.some((old) => isAlike(old, intervention));
+    const isNew = (intervention: Intervention) =>
+      !known.interventions.some((old) => isAlike(old, intervention));
     const added = run.interventions.filter(isNew);
     const count = known.interventions.length + added.length;
     // Also accept an action in the middle of a step that has several actions, although it has

@@ -49,7 +49,8 @@ export function readReleasedDraft(text: string, onScreen?: Source) {
       ? openFragment(fragment)
       : openText(JSON.stringify({ ...(run as object), playhead }));
   const source = [saved.ok ? saved.link : undefined, onScreen].find(
-    (candidate) => candidate && `${candidate.run.seed} ${candidate.run.interventions[0]?.at}` === of,
+    (candidate) =>
+      candidate && `${candidate.run.seed} ${candidate.run.interventions[0]?.at}` === of,
   );
   return { draft, source: source ?? null };
 }

@@ -29,7 +29,9 @@ export function stepName(
   const { text, lessonContext: context } = recording;
   if (run) return replayText(context, run);
   if (goal) {
-    const parts = goal.map((condition) => `${readingName(context, condition[0])}: ${wantedText(context, condition)}`);
+    const parts = goal.map(
+      (condition) => `${readingName(context, condition[0])}: ${wantedText(context, condition)}`,
+    );
     return [text.task, ...parts].join(' · ');
   }
   if (interventions.length === 0) return duration > 0 ? text.wait : text.remark;

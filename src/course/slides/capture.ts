@@ -100,7 +100,8 @@ export async function captureSlide(capture: Capture, pageNumber?: number): Promi
   }
   // Widen repeatedly, because the page reflows in the wider slide and may then need a little more
   // width.
-  for (let tries = 0; tries < MAX_WIDENINGS && layout.widen(); tries++) await waitUntilStable(capture);
+  for (let tries = 0; tries < MAX_WIDENINGS && layout.widen(); tries++)
+    await waitUntilStable(capture);
   const { fontFamily } = getComputedStyle(root);
   const fonts = await embeddedFontsStyle(fontFamily);
   const canvases = new Map(

@@ -37,7 +37,7 @@ export function SystemsPage() {
   const { app, language } = useShell();
   const text = usePanelChunk(loadGallery);
   const systems = usePanelChunk(loadTexts);
-  // The user is likely to open a system next.
+  // Preload the code of a system's page, since the user is likely to open a system next.
   useEffect(() => {
     void import('./story/fetch-system.ts')
       .then(({ fetchSystem }) => fetchSystem(language))
@@ -102,10 +102,10 @@ function SystemCard(props: {
   const isOpen = useApp(
     ({ guided, run }) => !inOpening({ guided }) && withoutVariant(run.scenario) === name,
   );
-  const isDone = (one: string): boolean => isFinished(app.storage, systemItem(one));
+  const isDone = (system: string): boolean => isFinished(app.storage, systemItem(system));
   const all = GROUPS.flatMap(({ names }) => names);
   const suggestion =
-    name === all.find((one) => !isDone(one)) && (all.some(isDone) ? text.next : text.start);
+    name === all.find((system) => !isDone(system)) && (all.some(isDone) ? text.next : text.start);
   const note = isDone(name) ? `✓ ${text.done}` : isOpen ? text.here : suggestion;
   return (
     <button

@@ -1,4 +1,8 @@
-/** The runs of a system's exercise, measured ahead in a worker, and which of them the user has tried. */
+/**
+ * The state of a system's exercise, in which the user looks for the cheapest option that meets a
+ * goal. A "trial" is the simulated result of one option. A worker computes all trials in advance,
+ * and this module tracks which options the user has tried.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { DemoInput, Trial } from '../../engine/internal.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
@@ -8,7 +12,7 @@ type Exercise = DemoInput['system']['exercise'];
 
 interface TrialsState {
   readonly status: 'idle' | 'started' | 'failed';
-  /** In the order of the options. */
+  /** The trials computed so far, in the order of the exercise's options. */
   readonly results: readonly Trial[];
   readonly chosen: number;
   readonly tried: readonly number[];
@@ -16,7 +20,10 @@ interface TrialsState {
   readonly isRevealed: boolean;
 }
 
-/** The first option stands for the way things are, so that the question opens with a picture. */
+/**
+ * The initial state. The first option represents the status quo, and counts as tried so that the
+ * exercise opens with a result to show.
+ */
 const UNTRIED: TrialsState = {
   status: 'idle',
   results: [],
@@ -25,20 +32,27 @@ const UNTRIED: TrialsState = {
   isRevealed: false,
 };
 
-/** The indexes of the options that meet the goal at the least price. */
+/**
+ * Returns the indexes of the options that meet the goal at the lowest cost. `price` is the name of
+ * the metric that measures the cost.
+ */
 export function answersAmong(results: readonly Trial[], price: string): number[] {
   const priceOf = ({ values }: Trial): number => values[price] ?? Infinity;
   const least = Math.min(...results.filter(({ passes }) => passes).map(priceOf));
   return results.flatMap((result, at) => (result.passes && priceOf(result) === least ? at : []));
 }
 
-/** `answers` is null until every option is measured. The question is settled once one was found or shown. */
+/**
+ * Returns the exercise's best options (`answers`), or null for them until every option has been
+ * measured. `isSettled` is true once the user has tried a best option or revealed the answer, or if
+ * measuring failed.
+ */
 export function verdictOn({ results, tried, isRevealed, status }: TrialsState, exercise: Exercise) {
   const answers =
     results.length === exercise?.options.length ? answersAmong(results, exercise.price) : null;
   return {
     answers,
-    isSettled: isRevealed || status === 'failed' || tried.some((one) => answers?.includes(one)),
+    isSettled: isRevealed || status === 'failed' || tried.some((index) => answers?.includes(index)),
   };
 }
 
@@ -71,7 +85,10 @@ export class Trials {
     this.store.setState({ chosen: answer, isRevealed: true });
   }
 
-  /** Shows the answer, once it is measured. Returns false if the question was settled already. */
+  /**
+   * Reveals the answer if all options have been measured. Returns false if the exercise was already
+   * solved or revealed.
+   */
   settle(exercise: Exercise): boolean {
     const { answers, isSettled } = verdictOn(this.store.getState(), exercise);
     if (answers && !isSettled) this.reveal(answers[0] ?? 0);

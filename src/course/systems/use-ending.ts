@@ -3,7 +3,10 @@ import { filled } from '../../ui/text/readings.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useReadings } from '../../ui/systems/system.ts';
 
-/** The system's summary of the run so far. Null until the readings that it quotes are measured. */
+/**
+ * Returns the open system's written summary of the run so far, or null until the metrics that it
+ * quotes have been measured.
+ */
 export function useEnding(): string | null {
   const { system, words } = useShell();
   const values = useReadings(

@@ -1,4 +1,7 @@
-/** What the teacher has chosen on the page. It outlives the page, which presenting and making slides both close. */
+/**
+ * Stores the teacher's selections on the Teach page. They are kept outside the component, because
+ * presenting and making slides both close the page.
+ */
 import { createStore } from 'zustand/vanilla';
 import { perApp } from '../../app/state/per-app.ts';
 import type { LessonTextContext } from '../lesson/views/lesson-text.ts';

@@ -33,11 +33,14 @@ const HASH_SHOWN = 8;
 type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
 const stepAt = ({ lesson, stepIndex }: LessonStepRef) => lesson.steps[stepIndex]!;
 
-/** Picks up to `TASKS` exercises for the handout: first the talk's tasks for pairs, then its others, then more from its lessons. */
+/**
+ * Picks up to `TASKS` exercises for the handout. It prefers the talk's exercises for pair work,
+ * then the talk's other exercises, then further exercises from the same lessons.
+ */
 function tasksOf(stops: readonly LessonStepRef[], talkMinutes: number): readonly LessonStepRef[] {
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
     .flatMap((lesson) => lesson.steps.map((_, stepIndex) => ({ lesson, stepIndex })))
-    .filter((one) => !stops.some((stop) => stepAt(stop) === stepAt(one)));
+    .filter((candidate) => !stops.some((stop) => stepAt(stop) === stepAt(candidate)));
   const first = talkMinutes > 0 ? stops.filter(isForPairs) : [];
   return [...new Set([...first, ...stops, ...others])]
     .filter((stop) => stepAt(stop).exercise)
@@ -219,7 +222,9 @@ function Answers({
           <li key={index}>
             {betQuestionText(textContext, lesson, bet)}{' '}
             <b>
-              {right.map((one) => optionText(textContext, lesson, bet.options[one]!)).join(' · ')}
+              {right
+                .map((optionIndex) => optionText(textContext, lesson, bet.options[optionIndex]!))
+                .join(' · ')}
             </b>{' '}
             <small>
               {textContext.text.handout.proof({ seed, traceHash: hash.slice(0, HASH_SHOWN) })}

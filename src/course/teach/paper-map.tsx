@@ -7,7 +7,7 @@ import type { LessonTextProps } from '../lesson/views/kit.ts';
 
 const WIDTH = 300;
 const HEIGHT = 220;
-/** Margins for the labels of the outermost sites. */
+/** The horizontal and vertical margins, which leave room for the labels of the outermost sites. */
 const SIDE = 55;
 const TOP = 22;
 

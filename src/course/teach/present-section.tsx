@@ -82,7 +82,8 @@ export function PresentSection() {
   const chosen = useStore(choices);
   const { minutes = talkMinutes || USUAL_TALK, subject: wanted = talkMinutes > 0 ? 'talk' : open } =
     chosen;
-  // What is open may have got a choice of its own meanwhile.
+  // If "current" was selected but the playground or the opening is now on screen, select that
+  // option instead.
   const subject = wanted === 'current' ? open : wanted;
   const systems = useLazy(subject === 'system' ? loadSystemNames : null) ?? [];
   if (!context) return null;
@@ -100,7 +101,7 @@ export function PresentSection() {
       <Subjects
         context={context}
         subject={subject}
-        choose={(one) => choices.setState({ subject: one })}
+        choose={(selected) => choices.setState({ subject: selected })}
         openTitle={open === 'current' ? openTitle : null}
       />
       <div className="teach-start">
@@ -109,18 +110,18 @@ export function PresentSection() {
             aria-label={text.which.talk}
             value={minutes}
             options={TALKS.map((talk) => [talk, text.minutes({ minutes: talk })])}
-            onChange={(one) => choices.setState({ minutes: one })}
+            onChange={(selected) => choices.setState({ minutes: selected })}
           />
         )}
         {isLesson && (
           <Select<string>
             aria-label={text.which[subject]}
             value={lesson.id}
-            options={series.map((each, index) => [
-              each.id,
-              `${index + 1}. ${titleOf(context, each)}${tickOf(itemOfLesson(each))}`,
+            options={series.map((option, index) => [
+              option.id,
+              `${index + 1}. ${titleOf(context, option)}${tickOf(itemOfLesson(option))}`,
             ])}
-            onChange={(one) => choices.setState({ lessonId: one })}
+            onChange={(selected) => choices.setState({ lessonId: selected })}
           />
         )}
         {subject === 'system' && (
@@ -128,7 +129,7 @@ export function PresentSection() {
             aria-label={text.which.system}
             value={systemId}
             options={systems.map(([id, name]) => [id, `${name}${tickOf(systemItem(id))}`])}
-            onChange={(one) => choices.setState({ systemId: one })}
+            onChange={(selected) => choices.setState({ systemId: selected })}
           />
         )}
         <Button disabled={subject === 'system' && systems.length === 0} onClick={present}>
@@ -136,7 +137,10 @@ export function PresentSection() {
         </Button>
       </div>
       {(subject === 'talk' || isLesson) && <p className="second">{text.how}</p>}
-      {/* The key discards a handout that was prepared for another subject. */}
+      {/*
+       * The `key` resets the notes when the selection changes, which discards a handout prepared
+       * for another subject.
+       */}
       {hasPanel('learn') && (
         <Notes
           key={`${subject} ${minutes} ${lesson.id}`}
@@ -151,7 +155,10 @@ export function PresentSection() {
 function Subjects(props: {
   readonly context: LessonTextContext;
   readonly subject: Subject;
-  /** Null if what is open has a choice of its own. */
+  /**
+   * The title of what is on screen, or null if that is the playground or the opening, which have
+   * their own options.
+   */
   readonly openTitle: string | null;
   readonly choose: (subject: Subject) => void;
 }) {
@@ -167,10 +174,15 @@ function Subjects(props: {
   return (
     <fieldset className="teach-subjects">
       <legend className="sr-only">{text.subject}</legend>
-      {subjects.map((each) => (
-        <Radio key={each} name="subject" checked={each === subject} onChange={() => choose(each)}>
+      {subjects.map((option) => (
+        <Radio
+          key={option}
+          name="subject"
+          checked={option === subject}
+          onChange={() => choose(option)}
+        >
           <span>
-            <b>{text.subjects[each][0]}</b> <small>{text.subjects[each][1] ?? openTitle}</small>
+            <b>{text.subjects[option][0]}</b> <small>{text.subjects[option][1] ?? openTitle}</small>
           </span>
         </Radio>
       ))}
@@ -217,7 +229,10 @@ function Notes({
         />
       )}
       <p className="second">{text.before}</p>
-      {/* Folded, because the notes hold the answers and this page may already be on the projector. */}
+      {/*
+       * The plan is collapsed, because it contains the answers and this page may already be on the
+       * projector.
+       */}
       {isTalk && !isPresenting && (
         <details className="teach-notes">
           <summary>{text.plan}</summary>

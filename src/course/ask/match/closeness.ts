@@ -62,7 +62,8 @@ const TOP_MATCH_COUNT = 3;
 /** Returns whether the search results are close enough to the question to count as an answer. */
 export function isClose(evidence: Evidence): boolean {
   const { words, terms, matched, isKnown, hasSymptom, hasOtherSubject } = evidence;
-  const matchedCount = max(matched.slice(0, TOP_MATCH_COUNT), (matchedTerms) => matchedTerms.length) ?? 0;
+  const matchedCount =
+    max(matched.slice(0, TOP_MATCH_COUNT), (matchedTerms) => matchedTerms.length) ?? 0;
   // A full match counts only if the question has a concept, or at least half of its words are index
   // terms. A long question with just one or two terms could match an entry by chance.
   const isMostlyTerms = terms.some(isConcept) || 2 * terms.length >= words.length;

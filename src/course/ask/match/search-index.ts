@@ -263,7 +263,9 @@ export class SearchIndex {
     // Move the named databases up, by limiting how many other entries may precede them.
     const others = listed.filter(({ key }) => databases.every((database) => database.key !== key));
     const ahead = others.slice(0, Math.max(1, NAMED_DATABASE_PLACE - distinct(databases).length));
-    const first = listed.filter((document) => ahead.includes(document) || !others.includes(document));
+    const first = listed.filter(
+      (document) => ahead.includes(document) || !others.includes(document),
+    );
     const isCovered =
       named.length + prefixMatches.length > 0 ||
       step !== undefined ||
@@ -277,7 +279,9 @@ export class SearchIndex {
       });
     const partOf = (document: Document): Hit['part'] => {
       if (named.some(({ key }) => key === document.key)) return null;
-      return document.key === step?.document.key ? step.part : bestPart(document, terms, normalizeName(phrase));
+      return document.key === step?.document.key
+        ? step.part
+        : bestPart(document, terms, normalizeName(phrase));
     };
     const hits = distinct([...first, ...listed])
       .slice(0, isCovered ? MAX_HITS : MAX_UNCOVERED_HITS)

@@ -62,7 +62,10 @@ const ports: FigurePorts = {
       defer: (work) => pendingTasks.push(work),
       loadQueryRunner: (then) => then(QueryRunner),
     });
-    return { post: (message) => pendingTasks.push(() => sendToWorker(message)), close: () => pendingTasks.splice(0) };
+    return {
+      post: (message) => pendingTasks.push(() => sendToWorker(message)),
+      close: () => pendingTasks.splice(0),
+    };
   },
 };
 

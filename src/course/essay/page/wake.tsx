@@ -56,7 +56,9 @@ function mountLiveFigure(live: HTMLElement, shown: EssayFigure, host: FigureHost
     if (!isDrawn(live)) return;
     drawing.disconnect();
     // Wait two frames, because the map positions its labels in a separate task.
-    requestAnimationFrame(() => requestAnimationFrame(() => replaceStills(live.parentElement!, live)));
+    requestAnimationFrame(() =>
+      requestAnimationFrame(() => replaceStills(live.parentElement!, live)),
+    );
   });
   drawing.observe(live, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
   createRoot(live).render(<LiveFigure host={host} figure={shown} />);

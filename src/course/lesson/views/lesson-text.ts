@@ -91,7 +91,7 @@ export const readingText = (
 /** Describes the value that a condition requires, e.g. "at most 2". */
 export function wantedText(context: LessonTextContext, [name, is, to]: Condition): string {
   const { values } = context.text;
-  const format = (one: ReadingValue): string => readingValueText(context, name, one);
+  const format = (target: ReadingValue): string => readingValueText(context, name, target);
   if (is === 'in') return list(to.map(format), values.or);
   const value = isNamed(to) ? readingName(context, to) : format(to);
   if (is === 'is') return value;

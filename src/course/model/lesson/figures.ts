@@ -76,7 +76,8 @@ export type FigureData =
 
 const hostsOf = ({ simulation, service }: ObservedRun) =>
   simulation.scenario.services[service]!.hosts;
-const hostOf = (seen: ObservedRun, operation: OperationRecord): string => hostsOf(seen)[operation.replica]!;
+const hostOf = (seen: ObservedRun, operation: OperationRecord): string =>
+  hostsOf(seen)[operation.replica]!;
 const clientOf = ({ simulation }: ObservedRun, operation: OperationRecord): string =>
   simulation.scenario.clients[operation.client]!.id;
 const requestsIn = ({ history, key }: ObservedRun) => history.filter(({ op }) => op.key === key);
@@ -152,7 +153,9 @@ function quorums(seen: ObservedRun): FigureData {
     { notes: true },
   );
   noted.runUntil(seen.simulation.now);
-  const confirmed = requestsIn(seen).filter((operation) => operation.byHand && operation.outcome === 'ok');
+  const confirmed = requestsIn(seen).filter(
+    (operation) => operation.byHand && operation.outcome === 'ok',
+  );
   const rows = confirmed.flatMap((operation): QuorumRow[] => {
     const notes = noted.notes.filter(({ note }) => note['operation'] === operation.id);
     const writing = notes.find(({ note }) => note['phase'] === 'write');
@@ -169,7 +172,10 @@ function quorums(seen: ObservedRun): FigureData {
     const read = row('read', operation.seen?.data ?? 0, operation.reply?.answeredBy ?? [], readAt);
     // Show a write only if it was acknowledged. Omit the writes that a read makes for read repair.
     if (!acknowledged || operation.op.f === 'read') return [read];
-    return [read, row('wrote', operation.data ?? 0, acknowledged.note['by'] as number[], operation.finishedAt)];
+    return [
+      read,
+      row('wrote', operation.data ?? 0, acknowledged.note['by'] as number[], operation.finishedAt),
+    ];
   });
   return { as: 'grid', hosts, rows: rows.toSorted((a, b) => a.at - b.at) };
 }

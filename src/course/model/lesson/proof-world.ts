@@ -23,7 +23,9 @@ export function findProofRequests({ interventions }: Run) {
   for (const payment of asked) {
     const { request, at } = payment;
     if (request.kind !== 'change' || request.change.kind !== 'pay') continue;
-    const check = asked.find((candidate) => candidate.request.kind === 'check' && candidate.at > at);
+    const check = asked.find(
+      (candidate) => candidate.request.kind === 'check' && candidate.at > at,
+    );
     return check ? { payment, check, amount: request.change.amount } : null;
   }
   return null;

@@ -99,7 +99,10 @@ export const REPLICA_READINGS = {
   term: (seen, host) => factsOf(seen, host)?.term ?? null,
   lastIndex: (seen, host) => factsOf(seen, host)?.lastLogIndex ?? null,
   refusedVotes: (seen, host) =>
-    candidaciesOf(seen).reduce((sum, candidacy) => sum + (candidacy.host === host ? candidacy.refusers.size : 0), 0),
+    candidaciesOf(seen).reduce(
+      (sum, candidacy) => sum + (candidacy.host === host ? candidacy.refusers.size : 0),
+      0,
+    ),
   electedAfterMs: (seen) => {
     const wonAt = Math.max(...candidaciesOf(seen).map((candidacy) => candidacy.wonAt ?? -1));
     const since = faultsOf(seen).findLast(({ at }) => at <= wonAt)?.at ?? 0;

@@ -244,7 +244,8 @@ export const wordsOf = ({
     figure?.title,
     ...(figure?.runs ?? []),
     bet?.question,
-    ...(bet?.options.flatMap((choice) => [choice.label, choice.feedback, choice.explanation]) ?? []),
+    ...(bet?.options.flatMap((choice) => [choice.label, choice.feedback, choice.explanation]) ??
+      []),
     exercise?.hint,
     ...[exercise?.notes, exercise?.misses, exercise?.pauses].flatMap((list = []) =>
       list.map((entry) => entry.caption),

@@ -76,7 +76,10 @@ function gradients({ rect, style }: Box, definitions: Definitions): string {
     const x = rect.x + pixels(left, rect.width - width);
     const tile = new DOMRect(x, rect.y + pixels(top, rect.height - height), width, height);
     const fill = linearGradient(image, tile, definitions);
-    if (layer(style.backgroundRepeat)[0] === 'no-repeat' || size.every((length) => length === '100%'))
+    if (
+      layer(style.backgroundRepeat)[0] === 'no-repeat' ||
+      size.every((length) => length === '100%')
+    )
       return tag('rect', { ...placeOf(tile), fill });
     const transform = `translate(${-tile.x} ${-tile.y})`;
     const pattern = definitions.add(

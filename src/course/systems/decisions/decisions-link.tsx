@@ -10,7 +10,8 @@ function useHasDecisions(): boolean {
   const record = useShell().system?.record;
   return useApp(({ run, scenario }) =>
     [scenario, run.scenario, record?.freePlay ? '' : record?.scenario].some(
-      (candidate) => typeof candidate === 'object' && candidate.timeline.some(({ id, by }) => id && by),
+      (candidate) =>
+        typeof candidate === 'object' && candidate.timeline.some(({ id, by }) => id && by),
     ),
   );
 }

@@ -44,7 +44,8 @@ export function changeDecision(
 ): SettingChange {
   const path = `timeline.${id}.${'at' in to ? 'at' : 'off'}`;
   const settings = run.settings.filter((setting) => setting.path !== path);
-  const { at, off = false } = decisionsOf({ ...run, settings }).find((decision) => decision.id === id) ?? {};
+  const { at, off = false } =
+    decisionsOf({ ...run, settings }).find((decision) => decision.id === id) ?? {};
   const [value, usual] = 'at' in to ? [to.at, at] : [to.off, off];
   return { path, value: value === usual ? null : value };
 }

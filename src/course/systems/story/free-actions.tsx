@@ -1,4 +1,7 @@
-/** The shortcuts of free play: start the run, and start the fault that the demo showed. */
+/**
+ * The shortcut buttons of free play, in which the user experiments with a system after a demo. They
+ * start the run, and inject the fault that the demo showed.
+ */
 import { useMemo } from 'react';
 import { freeRunOf, oneWayCutBlock } from '../../../engine/internal.ts';
 import type { FreeRun, Scenario } from '../../../engine/internal.ts';
@@ -53,7 +56,7 @@ export function FreeActions({ text }: StoryProps) {
       ) : (
         isUntouched && <Button onClick={() => actions.play(true)}>{text.start}</Button>
       )}
-      {/* The bar below offers the repair. */}
+      {/* No repair button is needed here, because the bottom bar has one. */}
       {fault && (
         <QuietButton disabled={hasFault} onClick={() => actions.intervene(fault)}>
           {faultLabel(text, words, scenario, fault)}

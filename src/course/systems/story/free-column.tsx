@@ -1,4 +1,8 @@
-/** Free play: the system's meters, and a table that measures every strategy under the user's own cuts and requests. */
+/**
+ * The side column of free play, in which the user experiments with a system after a demo. It shows
+ * the system's meters, and a table that compares every strategy under the user's own faults and
+ * requests.
+ */
 import { useMemo } from 'react';
 import { choicesInView } from '../../../app/run/choices.ts';
 import type { Control } from '../../../app/run/choices.ts';
@@ -49,7 +53,7 @@ export function FreeColumn({ text }: StoryProps) {
   );
 }
 
-/** A long table scrolls, so it starts at the row of the run on screen. */
+/** Scrolls a long table so that the row of the run on screen is visible. */
 function revealCurrentRow(list: HTMLElement | null): void {
   const row = list?.querySelector<HTMLElement>('tr[aria-current]');
   if (list && row) list.scrollTop = row.offsetTop + row.offsetHeight - list.clientHeight;
@@ -57,7 +61,10 @@ function revealCurrentRow(list: HTMLElement | null): void {
 
 const validity = new WeakMap<Run, boolean>();
 
-/** The user's faults may name a machine that another strategy lacks. The check is slow, so its result is kept. */
+/**
+ * Returns whether a run is valid. It may not be, because the user's faults can name a machine that
+ * another strategy does not have. The check is slow, so its result is cached.
+ */
 function isValid(run: Run): boolean {
   if (!validity.has(run)) validity.set(run, resolveScenario(run).ok);
   return validity.get(run)!;

@@ -20,7 +20,10 @@ import { useOnwardLabel } from '../../path/use-onward-label.ts';
 const loadTexts: Load<Texts> = async (language) =>
   (await import('../../../ui/systems/load-system.ts')).loadTexts(language);
 
-/** The built-in systems form a ring. */
+/**
+ * Returns the next built-in system that the user has not played to its end, or undefined if there
+ * is none. The `nextSystem` links form a cycle, so the search stops after one round.
+ */
 function nextUnseen(storage: Storage, { nextSystem: first }: SystemRecord): string | undefined {
   let name = first;
   while (name !== undefined && hasEnded(storage, systemItem(name))) {
@@ -30,6 +33,10 @@ function nextUnseen(storage: Storage, { nextSystem: first }: SystemRecord): stri
   return name;
 }
 
+/**
+ * Returns the label and click handler of the main button on a system's page. The button leads
+ * through the demos, the summary and the exercise, and then to the next system or course item.
+ */
 export function useMainAction(text: StoryMessages): MainAction {
   const { app, words } = useShell();
   const { story, system, current, pending, message, ...place } = useStory();

@@ -1,4 +1,6 @@
-/** The system's own view of its mechanism, which shares the stage with the map. */
+/**
+ * Shows a system's diagram of its mechanism, which shares the main area of the page with the map.
+ */
 import { useState } from 'react';
 import { isModeless } from '../../../app/state/panels.ts';
 import { useApp } from '../../../ui/kit/context.ts';
@@ -11,7 +13,10 @@ import { useIsDemoView, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import './picture.css';
 
-/** A wide screen shows the view beside or below the map. A phone shows one of the two, and a switch. */
+/**
+ * Renders the mechanism diagram. A wide screen shows it beside or below the map. A phone shows
+ * either the diagram or the map, with a switch between them.
+ */
 export function Picture({ text }: StoryProps) {
   const { system, demo, isFree, isAtQuestion, isAtSummary, isAtExercise } = useStory();
   const isDemoView = useIsDemoView();
@@ -27,13 +32,16 @@ export function Picture({ text }: StoryProps) {
       </div>
     );
   const mechanism = isDemoView ? (demo?.mechanism ?? system.mechanism) : undefined;
-  // The view would give a prediction away, or count requests from long before the story begins.
+  // Hide the diagram at the opening question if it would give away the prediction, or would count
+  // requests from long before the first demo starts.
   const isTooEarly =
     isAtQuestion && (system.prediction !== undefined || (demo?.from ?? 0) > LATEST_QUESTION);
-  // The user cuts cables on the map, and its signs already show the replicas' values.
+  // Default to the map in free play, where the user cuts cables on it, and at the question. Also
+  // prefer it to a diagram of the replicas' values, which the map's labels already show.
   const prefersMap = isFree || isAtQuestion || (mechanism?.view ?? 'values') === 'values';
   const showsMap = isCovered || (choice.scene === scene ? choice.showsMap : prefersMap);
-  // The question, the faults and Inspect all need the map.
+  // Use the smaller size at the question and while Faults or Inspect is open, because those need
+  // the map.
   const largeSize = isAtQuestion || isCovered ? 'tall' : 'large';
   const wideSize = mechanism?.large ? largeSize : undefined;
   const hasSwitch = isCompact && !isTooEarly && !isAtSummary && !isCovered;

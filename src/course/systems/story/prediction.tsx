@@ -1,4 +1,7 @@
-/** The question that a system asks before a demo, and the answer that the run gives. */
+/**
+ * The prediction question that a system asks before a demo, and the right answer as determined by
+ * the simulation.
+ */
 import { predictionAnsweredBy, rightOption } from '../../../engine/internal.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
 import { Question, QuestionResult } from '../../../ui/story/question.tsx';
@@ -20,7 +23,10 @@ export function Prediction({ text }: StoryProps) {
   );
 }
 
-/** The prediction's options and the right one, once the demo that answers it shows its ending. */
+/**
+ * Returns the prediction with the right and the chosen option, once the demo that answers it has
+ * reached its ending. Otherwise returns null.
+ */
 export function usePredictionResult() {
   const { system, current, predicted, isAtSummary, isAtExercise } = useStory();
   const { isAtEnd } = useProgress();

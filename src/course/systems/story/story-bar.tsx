@@ -12,6 +12,10 @@ import { loadStoryMessages } from './text/load.ts';
 import { useProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 
+/**
+ * The bottom bar of a system's page: the playback controls of a demo, or the usual tools in free
+ * play.
+ */
 export function Bar() {
   const text = useLazy(loadStoryMessages);
   const { isFree } = useStory();
@@ -46,7 +50,10 @@ function DemoBar({ text }: StoryProps) {
   );
 }
 
-/** A phone and a projector keep these in a menu. */
+/**
+ * The secondary buttons of the bar. On a phone and in presenter view they are collapsed into a
+ * menu.
+ */
 function Tools({ text }: StoryProps) {
   const { bar } = useMessages();
   const { story, system, isAtSummary, isAtExercise } = useStory();

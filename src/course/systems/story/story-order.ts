@@ -1,4 +1,8 @@
-/** The order of a system's demos, and what is said and asked before each. */
+/**
+ * Defines the order in which a system's demos play, and which prediction question comes before
+ * each. The "main" demos play one after another. The remaining demos are optional, and are offered
+ * on the summary screen.
+ */
 import {
   chapterOf,
   chaptersOf,
@@ -10,13 +14,16 @@ import type { Demo, SystemRecord } from '../../../engine/internal.ts';
 export const isMain = (system: SystemRecord, demo: Demo): boolean =>
   mainDemos(system).some(({ id }) => id === demo.id);
 
-/** What the summary offers: each chapter's demos that the story left out. */
+/** Returns the optional demos that the summary screen offers, grouped by chapter. */
 export const furtherParts = (system: SystemRecord) =>
   chaptersOf(system)
     .map((chapter) => ({ chapter, demos: chapter.demos.filter((demo) => !isMain(system, demo)) }))
     .filter(({ demos }) => demos.length > 0);
 
-/** The demo that follows `demo`, or the first. The summary follows the main demos, and each further part. */
+/**
+ * Returns the demo that follows `demo`, or the first demo if it is null. Returns undefined after
+ * the last main demo or a chapter's last optional demo, where the summary comes next.
+ */
 export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undefined {
   const isIt = ({ id }: Demo): boolean => id === demo?.id;
   const series =
@@ -27,7 +34,10 @@ export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undef
 export const opensPart = (system: SystemRecord, { id }: Demo): boolean =>
   chapterOf(system, id)?.demos[0]!.id === id;
 
-/** What is asked before `demo`. The system's own prediction comes before the first, whichever demo answers it. */
+/**
+ * Returns the prediction question to ask before `demo`, if there is one. The system's overall
+ * prediction is always asked before the first demo, even if a later demo answers it.
+ */
 export function predictionBefore(system: SystemRecord, demo: Demo) {
   if (system.prediction && demo.id === demoAfter(system, null)?.id)
     return { ...system.prediction, ask: 'prediction' };
@@ -35,7 +45,7 @@ export function predictionBefore(system: SystemRecord, demo: Demo) {
   return own?.ask === 'prediction' ? undefined : own;
 }
 
-/** The clients that act in a demo, in the order of their first steps. */
+/** Returns the clients that act in a demo, in order of first appearance. */
 export const actorsOf = ({ steps }: Demo): string[] => [
   ...new Set(steps.flatMap(({ action }) => (action && 'client' in action ? action.client : []))),
 ];

@@ -1,23 +1,40 @@
 import type { Demo, DemoInput, DemoPlan } from '../../../engine/internal.ts';
 import type { PlannedDemo } from './demo-script.ts';
 
+/**
+ * The user's position in a system's "story", which is its sequence of question, demos, summary and
+ * exercise.
+ */
 export interface StoryState {
-  /** What the demos are planned for. Null until a system is opened. */
+  /**
+   * The system, scenario and seed from which demos are simulated, or null until a system is opened.
+   */
   readonly source: Omit<DemoInput, 'demo'> | null;
-  /** True before the first demo, and before a later one that opens a part or asks for a prediction. */
+  /**
+   * True while the question screen is shown. It precedes the first demo, and any later demo that
+   * starts a chapter or asks for a prediction.
+   */
   readonly isAtQuestion: boolean;
-  /** True while the prediction is asked, which is the second screen of the question. */
+  /**
+   * True while the prediction's options are shown, which is the second page of the question screen.
+   */
   readonly isPredicting: boolean;
-  /** By question, the option that the user chose. Null if they have seen it and chosen none. */
+  /**
+   * The option that the user chose, by question key. It is null if they have seen the question
+   * without answering.
+   */
   readonly predicted: Readonly<Record<string, number | null>>;
-  /** True while the summary stands in place of the last demo's ending. */
+  /** True while the summary is shown instead of the last demo's ending. */
   readonly isAtSummary: boolean;
-  /** True while the exercise covers the screen from which it was opened. */
+  /** True while the exercise is shown on top of the screen from which it was opened. */
   readonly isAtExercise: boolean;
-  /** The demo that will play once it is planned. */
+  /** The demo that will play as soon as the worker has simulated it. */
   readonly pending: Demo | null;
   readonly current: PlannedDemo | null;
-  /** Free play keeps this demo's columns and mechanism view. */
+  /**
+   * The demo that was started most recently. Free play keeps its table columns and its mechanism
+   * diagram.
+   */
   readonly latest: Demo | null;
   /** The demos that were played to their end, by id. */
   readonly watched: ReadonlyMap<string, DemoPlan>;

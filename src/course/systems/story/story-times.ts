@@ -1,13 +1,26 @@
-/** The moments of a system's run at which its question and its free play begin. */
+/**
+ * Computes the simulated times at which a system's opening question is shown and its free play
+ * starts.
+ */
 import { SCENARIO_OPENS_AT } from '../../../app/run/first-run.ts';
 import type { Demo, SystemRecord } from '../../../engine/internal.ts';
 import { demoAfter } from './story-order.ts';
 
-/** Free play starts this long before the demo did, to leave time for a cut. */
+/**
+ * How long before the demo's start, in µs, free play begins. This gives the user time to cut a
+ * cable.
+ */
 const LEAD_IN = 3_000_000;
+/**
+ * The latest simulated time, in µs, at which the opening question is shown. Seeking further would
+ * delay the page.
+ */
 export const LATEST_QUESTION = 6_000_000;
 
-/** The question is shown just before the first demo starts, so that leaders are elected, unless that is slow to reach. */
+/**
+ * Returns the simulated time at which the opening question is shown. This is just before the first
+ * demo starts, so that leaders have been elected, but no later than `LATEST_QUESTION`.
+ */
 export const questionTime = (first: Demo | undefined): number =>
   Math.max(SCENARIO_OPENS_AT, Math.min(LATEST_QUESTION, (first?.from ?? 0) - 1000));
 

@@ -1,4 +1,15 @@
-/** Where the user is in a system's story. It plans demos in a worker, and hands them to the player. */
+/**
+ * The controller of a system's page. It leads the user through the system's "story": an opening
+ * question with an optional prediction, the demos, a summary, and an exercise.
+ *
+ * Each demo is first simulated in a worker, which yields its plan (the time and values of each
+ * step), and is then handed to the player as a script. The next demo is planned ahead. If the user
+ * changes the run, the script stops and the page is in free play.
+ *
+ * The app's run is the source of truth. Links, Undo and the browser's history replace it without
+ * going through this class, so the class subscribes to the app's store and updates or closes its
+ * own state to match.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../../app/state/app.ts';
 import { readMark, writeMark } from '../../../app/persistence/marks.ts';
@@ -42,8 +53,11 @@ class Story {
     if (this.store.getState().pending) this.app.actions.reportPanelLoadFailure();
     this.store.setState({ pending: null });
   });
+  /** True if resuming a demo was postponed because a page covers the run. */
   private resumesAfterPage = false;
-  /** Free play starts paused, and plays once the user has done something. */
+  /**
+   * True while free play is paused and waiting for the user's first action, which starts playback.
+   */
   private awaitsFirstMove = false;
   private requested: { readonly system: string; readonly demoId: string } | null = null;
 
@@ -51,7 +65,8 @@ class Story {
     this.app = app;
     this.screen = screen;
     this.store.subscribe(({ latest }) => latestDemoOf(app).setState(latest, true));
-    // The course may ask for the system that is open already, whose story then starts afresh.
+    // Reset when the course opens a system, so that the story restarts even if that system is
+    // already open.
     requestedItem(app).subscribe((item) => item?.kind === 'system' && this.close());
     app.store.subscribe(({ run, playing, playhead, page, guided }, before) => {
       const { source, isAtQuestion, isAtSummary, isAtExercise, pending } = this.store.getState();
@@ -65,7 +80,8 @@ class Story {
       }
       if (this.resumesAfterPage && page === null) {
         this.resumesAfterPage = false;
-        // The page may be closing because another run opens.
+        // Check again in a microtask, because the page may be closing only because another run is
+        // being opened.
         queueMicrotask(() => this.store.getState().source === source && this.resume(source));
       }
       if ((isAtSummary || isAtExercise) && playhead !== before.playhead)
@@ -84,7 +100,10 @@ class Story {
     });
   }
 
-  /** Call when the system, its prices or the seed may have changed. A run that nobody has touched opens at the question. */
+  /**
+   * Loads a system's story. Call this whenever the system, its prices or the seed may have changed.
+   * A run that the user has not changed starts at the opening question.
+   */
   open({ record, base, text }: OpenSystem): void {
     const { run, lock, playhead, playing, sharedRun, guided } = this.app.store.getState();
     const whole = base?.record ?? record;
@@ -96,7 +115,7 @@ class Story {
     this.plans.clear();
     this.trials.clear();
     this.store.setState({ source, isAtExercise: false, watched: new Map(), pending: null });
-    // The captions of a demo that is playing quote the old prices.
+    // Stop a demo that is playing, because its captions quote the old prices.
     if (this.store.getState().current) this.app.player.stop();
     const first = demoAfter(system, null);
     if (before || guided || !first || lock !== 'none') return;
@@ -122,7 +141,9 @@ class Story {
     if (place > 0 && demo) this.introduce(demo);
   }
 
-  /** Opens a built-in system, and plays one of its demos as soon as its page is there. */
+  /**
+   * Opens a built-in system, and plays one of its demos as soon as the system's page has loaded.
+   */
   openDemo(system: string, demoId: string): void {
     this.app.actions.openScenario(system);
     this.close();
@@ -137,7 +158,10 @@ class Story {
     this.store.setState(CLOSED);
   }
 
-  /** Plays a demo, after its part's introduction and its prediction if it has them. */
+  /**
+   * Plays a demo, first showing its chapter's introduction and its prediction question if it has
+   * them.
+   */
   introduce(demo: Demo): void {
     this.play(demo, this.hasQuestion(demo));
   }
@@ -167,13 +191,17 @@ class Story {
     if (this.item && option !== null) writeMark(this.app.storage, predictedMark(this.item));
   }
 
-  /** Goes on from the question, the prediction or a demo's ending. Returns false if the story has no more to show. */
+  /**
+   * Advances from the question, the prediction or a demo's ending. Returns false if there is
+   * nothing more to show.
+   */
   proceed(): boolean {
     const { source, current, latest, isAtQuestion, isPredicting, isAtSummary } =
       this.store.getState();
     const { system } = source!;
     const demo = (isAtQuestion && latest) || demoAfter(system, latest);
-    // Quick taps can skip to the ending before the player has finished the last step.
+    // Record the progress here too, because quick taps can skip to the ending before the player has
+    // finished the last step.
     if (current) this.recordProgress(current.demo);
     if (demo && !isAtQuestion) this.introduce(demo);
     else if (demo && !isPredicting && predictionBefore(system, demo)) this.predict(null);
@@ -190,7 +218,10 @@ class Story {
     if (first) this.play(first);
   }
 
-  /** The summary's table is whole, so the demos that the user has passed over are simulated now. */
+  /**
+   * Shows the summary. Its table lists every main demo, so any demos that the user skipped are
+   * simulated now.
+   */
   private showSummary(): void {
     this.app.actions.play(false);
     this.app.player.renewVerdict();
@@ -209,7 +240,10 @@ class Story {
     });
   }
 
-  /** Null for a user's own system, of which no progress is kept. */
+  /**
+   * The course item under which progress is saved, or null for a user's own system, whose progress
+   * is not saved.
+   */
   private get item(): CourseItem | null {
     const { scenario } = this.store.getState().source!;
     return typeof scenario === 'string' ? systemItem(scenario) : null;
@@ -225,8 +259,9 @@ class Story {
     const main = mainDemos(system);
     const place = main.findIndex(({ id }) => id === demo.id) + 1;
     if (!item || app.player.isStepping) return;
-    // A learner who has skipped every prediction gets no tick.
-    const asks = main.some((one) => predictionBefore(system, one));
+    // The system counts as finished only if the learner has answered at least one prediction, or
+    // none is asked.
+    const asks = main.some((mainDemo) => predictionBefore(system, mainDemo));
     const isEarned = !asks || readMark(app.storage, predictedMark(item)) !== null;
     if (place === main.length) markEnded(app.storage, item, isEarned);
     else markPlace(app.storage, item, place);
@@ -250,7 +285,9 @@ class Story {
     );
   }
 
-  /** The clicker's step forward. Returns false if the story has nothing more to show. */
+  /**
+   * Handles a presentation remote's forward button. Returns false if there is nothing more to show.
+   */
   next(): boolean {
     const { source, current, pending, isAtQuestion, isAtSummary, isAtExercise } =
       this.store.getState();
@@ -269,7 +306,10 @@ class Story {
     return true;
   }
 
-  /** Goes back a step, for the bar and the clicker. Returns false outside a demo. */
+  /**
+   * Goes back one step, for the bottom bar and a presentation remote. Returns false if no demo is
+   * open.
+   */
   back(): boolean {
     const { source, current, latest, isAtQuestion, isAtSummary } = this.store.getState();
     if (isAtSummary || this.store.getState().isAtExercise) {
@@ -292,7 +332,10 @@ class Story {
     return plan !== undefined;
   }
 
-  /** Hands over the run of the exercise's chosen option, or else the latest demo's, paused and without its script. */
+  /**
+   * Starts free play, paused. It uses the run of the option chosen in the exercise, or else the
+   * latest demo's run without its scripted actions.
+   */
   tryYourself(): void {
     const { actions, player } = this.app;
     const { source, latest, isAtExercise } = this.store.getState();
@@ -306,7 +349,8 @@ class Story {
     if (!trial) this.focusOn(demo);
     actions.play(false);
     this.awaitsFirstMove = true;
-    // Automatic speed slows down for the messages on the map, which a large view does not show.
+    // Use normal speed if a large diagram is shown. Automatic speed slows down for messages on the
+    // map, which the user would not see.
     if ((demo.mechanism ?? source!.system.mechanism)?.large) actions.setSpeed(1);
   }
 
@@ -326,17 +370,21 @@ class Story {
   private showQuestion(first: Demo): void {
     const { actions } = this.app;
     actions.seekAndPause(questionTime(first));
-    // The question shows the default run, in which a service that only the demo's strategy brings into use is idle.
+    // Do not focus a service that only the demo's strategy uses. The question shows the default
+    // run, in which that service is idle.
     const { strategies } = this.store.getState().source!.system.scenario;
     const isIdle = strategies?.[first.strategy ?? '']?.some(({ path }) => path === 'shown.service');
     if (first.view && !isIdle) actions.setFocus(first.view);
-    // A link's banner would cover the story's button, and lead into free play.
+    // Hide the banner of a shared link, which would cover the main button and lead to free play.
     this.app.store.setState({ sharedRun: null });
     this.store.setState({ isAtQuestion: true, isPredicting: false });
     this.withPlan(first);
   }
 
-  /** A link or a reload holds only a run. If that is a demo's run, the demo goes on from the link's moment. */
+  /**
+   * Resumes a demo after a link was opened or the page was reloaded, which restores only a run and
+   * a time. If that run equals a demo's run, the demo continues from that time.
+   */
   private resume(source: Omit<DemoInput, 'demo'>): void {
     const { store } = this.app;
     const setup = { ...store.getState().run, interventions: [] };
@@ -344,13 +392,16 @@ class Story {
       if (!demo) return;
       this.withPlan(demo, (plan) => {
         const { run, playhead: now, playing, guided, comparedRuns, page } = store.getState();
-        // Opening the demo's run would close the page that covers it.
+        // If a page covers the run, wait until it closes, because opening the demo's run would
+        // close it.
         this.resumesAfterPage = page !== null;
         if (this.resumesAfterPage) return;
-        // The run may have played past the demo's end while that was planned.
+        // Clamp the playhead, because the run may have played past the demo's end while the plan
+        // was being computed.
         const playhead = playing ? Math.min(now, plan.end.at) : now;
         if ((playing && !this.isOnCourse) || guided || comparedRuns.length > 0) return;
-        // A link does not keep the order of an intervention's fields.
+        // Compare with `isAlike`, because a link does not preserve the order of an intervention's
+        // fields.
         if (!isAlike(run, plan.end.run) || playhead < demo.from || playhead > plan.end.at)
           return search(rest);
         if (this.isOnCourse) store.setState({ sharedRun: null });
@@ -359,7 +410,8 @@ class Story {
         if (!asksFirst) seekTime(this.app, plan, playhead);
       });
     };
-    // A demo's steps may change the mode, which only its plan shows.
+    // A demo whose steps change the mode cannot be ruled out by its initial setup, so its plan must
+    // be checked too.
     const mayMatch = (demo: Demo): boolean =>
       isAlike(setup, playableRun(source.system, source, demo)) ||
       demo.steps.some(({ action }) => action?.kind === 'mode');
@@ -398,9 +450,10 @@ class Story {
     store.setState({ isAtQuestion: asksFirst, isPredicting: false });
     if (asksFirst && !opensPart(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);
-    // The first demo has the processor to itself.
+    // Start the exercise's background runs, but not during the first demo of a chapter that has
+    // more, with which they would compete for CPU.
     if (!next || !opensPart(system, demo)) this.trials.measure(store.getState().source!);
-    // After a reload, the table gets back the rows that the learner has seen.
+    // Refill the table's rows for the demos that the learner watched before a reload.
     const seen = mainDemos(system).slice(0, this.item ? placeIn(app.storage, this.item) : 0);
     this.fillRows(seen, () => next && this.withPlan(next));
   }
@@ -421,5 +474,6 @@ class Story {
 
 const stories = perApp((app, screen: ShellContext['screen']) => new Story(app, screen));
 
+/** Returns the controller of a system's page for this app, creating it on first use. */
 export const storyOf = ({ app, screen }: Pick<ShellContext, 'app' | 'screen'>): Story =>
   stories(app, screen);

@@ -13,20 +13,29 @@ export interface StrategyRow {
   readonly id: string;
   readonly name: string;
   readonly gloss?: string | undefined;
-  /** The row of the run on screen, which is measured at the playhead. */
+  /** True for the row of the run on screen, whose values are measured at the playhead. */
   readonly isCurrent: boolean;
-  /** For another row: its readings, or why it has none. */
+  /**
+   * The metrics to show if this is not the current row, or a message that explains why there are
+   * none.
+   */
   readonly result: SystemReadingValues | string;
   readonly onChoose?: () => void;
 }
 
 interface StrategyTableProps extends StoryProps {
   readonly columns: readonly ScoreboardRow[];
-  /** True while the current row's figures are still growing, and the others' are final. */
+  /**
+   * True while the current row's values are still accumulating, whereas the other rows' values are
+   * final.
+   */
   readonly isPartial?: boolean;
-  /** Otherwise a phone shows only the current row, until the user unfolds the table. */
+  /**
+   * Keeps all rows visible on a phone. By default, a phone shows only the current row until the
+   * user expands the table.
+   */
   readonly staysOpen?: boolean;
-  /** A tap on a row folds the table, which brings the picture back. */
+  /** Collapses the table when a row is tapped, so that the picture is visible again. */
   readonly foldsOnChoice?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** A system's last screen: the answer to its question, the whole table, and its place in CAP. */
+/**
+ * The summary that follows a system's demos: the answer to its opening question, the full table of
+ * results, and how the system relates to CAP.
+ */
 import { useState } from 'react';
 import { chaptersOf } from '../../../engine/internal.ts';
 import { filled } from '../../../ui/text/readings.ts';
@@ -19,7 +22,8 @@ export function Summary({ text }: StoryProps) {
     demos.some((demo) => isMain(system, demo) || watched.has(demo.id)),
   );
   const further = furtherParts(system);
-  // A wide screen still shows the last demo on the map. A phone shows none, and starts with the question's own table.
+  // A wide screen starts with the last demo's chapter, because the map still shows that demo. A
+  // phone has no map here, and starts with the first chapter, which answers the opening question.
   const [shown, setShown] = useState(
     useBreakpoint('compact')
       ? 0
@@ -36,7 +40,8 @@ export function Summary({ text }: StoryProps) {
   );
   const offerOf = ({ id, titleKey }: (typeof chapters)[number], first: Demo): string => {
     if (!opensPart(system, first)) return message(`demo.${first.id}`) ?? first.id;
-    // There is room for one part's question, which says more than its title.
+    // If only one chapter is offered, there is room for its question, which is more informative
+    // than its title.
     return (further.length === 1 && message(`chapter.${id}.question`)) || message(titleKey) || id;
   };
   const place = message('cap');

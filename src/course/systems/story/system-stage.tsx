@@ -1,4 +1,7 @@
-/** Fills the stage for a system: its picture, its heading, and a demo or free play. */
+/**
+ * Renders the main area of a system's page: the mechanism diagram, the heading, and the column for
+ * a demo or for free play.
+ */
 import { Fragment, useEffect, useLayoutEffect, useRef } from 'react';
 import { chaptersOf } from '../../../engine/internal.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
@@ -22,7 +25,10 @@ import './stage.css';
 
 export { Bar } from './story-bar.tsx';
 
-/** More characters than two lines hold at the full size. */
+/**
+ * The length, in characters, above which a question no longer fits on two lines at the full font
+ * size.
+ */
 const LONG_QUESTION = 75;
 
 export function Column() {
@@ -48,7 +54,8 @@ function Side({ text }: StoryProps) {
   const { chapter, current, isFree, isAtQuestion, isAtSummary, isAtExercise } = useStory();
   const isMapBehind = useApp(({ isSeeking }) => isSeeking && isAtQuestion);
   const main = useMainAction(text);
-  // A demo's figures are in its table, so it shows the standard meters only if its chapter asks for them.
+  // Show the standard meters only if the demo's chapter asks for them, since the table already has
+  // the demo's metrics.
   const showsMeters = current !== null && chapter?.dashboard && !isAtSummary && !isAtExercise;
   return (
     <StageColumn
@@ -64,7 +71,10 @@ function Side({ text }: StoryProps) {
   );
 }
 
-/** The button that leads to another `place` is gone once it is pressed, so the returned element takes the focus. */
+/**
+ * Returns a ref to an element that takes the focus when `place` changes. The button that caused the
+ * change is removed, so the focus would otherwise be lost.
+ */
 function useFocusAfter(place: string) {
   const element = useRef<HTMLDivElement>(null);
   const before = useRef(place);
@@ -85,9 +95,11 @@ function Heading({ text }: StoryProps) {
   const name = (!isBorrowed && message('name')) || system.scenario.name;
   const { words } = useShell();
   const { origin, close } = useOrigin();
-  // Further parts are not counted until one is open, so that the story seems no longer than it is.
+  // Leave chapters with only optional demos out of the count until one of them is open, so that the
+  // main sequence does not look longer than it is.
   const chapters = chaptersOf(system).filter(
-    ({ demos }) => !isMain(system, demo!) || demos.some((one) => isMain(system, one)),
+    ({ demos }) =>
+      !isMain(system, demo!) || demos.some((chapterDemo) => isMain(system, chapterDemo)),
   );
   useSubject(name, origin === 'learn');
   const heading = useFocusAfter([isFree, isAtExercise].join());
@@ -100,7 +112,8 @@ function Heading({ text }: StoryProps) {
     <StageHeading
       ref={heading}
       tabIndex={-1}
-      // In the exercise, Enter would give the answer away unasked.
+      // In the exercise, stop Enter from pressing the main button, which would reveal the answer by
+      // accident.
       data-keeps-enter={isAtExercise || undefined}
       leaveLabel={words.buttons.close}
       onLeave={close}

@@ -2,7 +2,10 @@ import { useStore } from 'zustand';
 import { verdictOn } from '../trials.ts';
 import { useStory } from './use-story.ts';
 
-/** `answers` is null until every option is measured. */
+/**
+ * Returns the state of the open system's exercise. `answers` lists the best options, and is null
+ * until every option has been measured.
+ */
 export function useExercise() {
   const { story, system } = useStory();
   const state = useStore(story.trials.store);

@@ -5,7 +5,10 @@ import type { SystemReadingValues } from '../../../ui/text/readings.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';
 
-/** Measures `runs` in a worker that follows the playhead. Null until its first result. */
+/**
+ * Measures `readings` in each of `runs` at the playhead, in a worker, and measures again whenever
+ * the playhead moves. Returns null until the first result arrives.
+ */
 export function useLiveRows(
   runs: readonly Run[],
   readings: Readings,

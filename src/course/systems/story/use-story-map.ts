@@ -11,7 +11,10 @@ import { useIsDemoView, useStory } from './use-story.ts';
 
 const STORY_TEXT_KEY = /^(question|setting|answer|chapter|demo|say|end)\b/;
 
-/** The story's own word for the leader, or else `term` if its sentences use that. */
+/**
+ * Returns the map's label for the leader: the system's own word if it defines one, or else `term`
+ * if its captions use that word. Returns null if they never mention a leader.
+ */
 function leaderNameIn(text: Readonly<Record<string, string>>, term: string): string | null {
   const isUsed = Object.entries(text).some(
     ([key, sentence]) => STORY_TEXT_KEY.test(key) && sentence.toLowerCase().includes(term),
@@ -20,8 +23,9 @@ function leaderNameIn(text: Readonly<Record<string, string>>, term: string): str
 }
 
 /**
- * Reduces the map to what the demo is about. Free play keeps that map, but shows every machine and label while Faults
- * or Inspect is open, and for data that the demo did not show.
+ * Simplifies the map to the machines and clients that the current demo is about. Free play keeps
+ * the simplified map, except while Faults or Inspect is open, or when the user views data that the
+ * demo did not show.
  */
 export function useStoryMap(text: StoryMessages | null): void {
   const { system: opened, screen, words } = useShell();

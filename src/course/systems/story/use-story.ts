@@ -19,7 +19,10 @@ export interface StoryProps {
   readonly text: StoryMessages;
 }
 
-/** The open system's story. `demo` is the latest that was played, or else the first. */
+/**
+ * Returns the state and controller of the open system's story (its sequence of demos). `demo` is
+ * the most recently played demo, or else the first.
+ */
 export function useStory() {
   const shell = useShell();
   const story = storyOf(shell);
@@ -39,7 +42,11 @@ export function useStory() {
   };
 }
 
-/** The way back with its page, if it leads to one, and the system's item if it leads on through the course. */
+/**
+ * Returns how to leave the system's page. `origin` is the page that Close returns to, if any, and
+ * `close` goes there. `courseItem` is set if the system was opened from the course, which then
+ * continues after it.
+ */
 export function useOrigin() {
   const { app } = useShell();
   const { source } = useStory();
@@ -51,7 +58,10 @@ export function useOrigin() {
   return { origin, close, courseItem: origin === 'learn' ? item : null };
 }
 
-/** False once the user has put data on display that the demo did not show. */
+/**
+ * Returns false if, in free play, the user has switched to a different service from the one that
+ * the demo showed.
+ */
 export function useIsDemoView(): boolean {
   const { system, demo, isFree } = useStory();
   const service = useApp(({ scenario }) => scenario.shown?.service);
@@ -62,7 +72,10 @@ export function useIsDemoView(): boolean {
 
 const NOT_STARTED = { plan: null, step: -1, isAtEnd: false, isBetweenSteps: false };
 
-/** How far the picture on screen is in the demo that is playing. */
+/**
+ * Returns the step of the playing demo that the picture on screen has reached, and a formatter for
+ * the demo's times.
+ */
 export function useProgress() {
   const { current, system } = useStory();
   const latest = useApp(
@@ -76,7 +89,8 @@ export function useProgress() {
       return {
         plan: current.plan,
         step,
-        // The ending has a screen of its own, even if it has the time of the last step.
+        // Check the index as well as the time, because the ending is a separate screen even if it
+        // has the same time as the last step.
         isAtEnd: index >= steps.length && summary.time === end.at,
         isBetweenSteps: step >= 0 && summary.time > steps[step]!.at && summary.time < end.at,
       };
@@ -84,7 +98,8 @@ export function useProgress() {
   );
   const shown = useOnScreen(latest);
   const progress = shown && shown.plan === latest.plan ? shown : NOT_STARTED;
-  // The run's own time, as in Inspect. A time of day comes before it.
+  // Times are shown as simulated time, as in Inspect. If the system has a clock, the time of day is
+  // shown first.
   const isBrief = current && current.plan.end.at - current.demo.from < SECOND;
   const timeText = (time: Micros): string =>
     system.clock

@@ -1,4 +1,7 @@
-/** The strategies that the table of free play compares, each as a run with the user's faults and requests. */
+/**
+ * Lists the strategies that the table compares during free play with a system. Each comes with a
+ * run that replays the user's faults and requests under that strategy.
+ */
 import { useMemo } from 'react';
 import { changesTo } from '../../../app/run/choices.ts';
 import type { Control } from '../../../app/run/choices.ts';
@@ -46,7 +49,7 @@ function useChoices(choices: Control): Strategy[] {
   });
 }
 
-/** A run without its interventions, and with its settings in one order. */
+/** Normalizes a run for comparison, by removing its interventions and sorting its settings. */
 const setupOf = (run: Run): Run => ({
   ...run,
   interventions: [],
@@ -65,7 +68,8 @@ function useDemos(text: StoryMessages): Strategy[] {
     [source, chapterIds],
   );
   const replays = useMemo(() => {
-    // A setting that no demo makes is the user's own, such as the size of the stock, so every row keeps it.
+    // Keep the user's own settings, such as the size of the stock, in every row. These are the
+    // settings that no demo changes.
     const paths = new Set(demos.flatMap(({ freeRun }) => freeRun.settings.map(({ path }) => path)));
     const own = run.settings.filter(({ path }) => !paths.has(path) && path !== STRATEGY);
     return demos.map(({ demo, freeRun }) => ({
@@ -77,7 +81,8 @@ function useDemos(text: StoryMessages): Strategy[] {
       },
     }));
   }, [demos, run]);
-  // Undo, or a change of settings, may have changed the run since a row was chosen.
+  // Find the current row by comparing runs, because Undo or a change of settings may have changed
+  // the run since a row was chosen.
   const matching = replays.filter(({ replay }) => isAlike(setupOf(replay), setupOf(run)));
   const current = matching.find(({ demo }) => demo.id === latest?.id) ?? matching[0];
   return replays.map(({ demo, replay }) => ({
@@ -90,8 +95,9 @@ function useDemos(text: StoryMessages): Strategy[] {
 }
 
 /**
- * These are usually the system's choices. The demos of some chapters differ in something else, such as a circuit
- * breaker. Whoever comes from such a chapter gets its demos instead, since they are what the chapter compares.
+ * Returns the rows to compare, which are usually the options of the system's strategy control. In
+ * some chapters the demos differ in something else, such as a circuit breaker. After such a
+ * chapter, its demos are returned instead.
  */
 export function useStrategies(text: StoryMessages, choices: Control): readonly Strategy[] {
   const { chapter, latest } = useStory();

@@ -3,7 +3,10 @@ import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 
-/** Opens one of the variants that the system's `grid` lists, under the same strategy. */
+/**
+ * A dropdown that switches to another variant of the system's scenario, from those listed in its
+ * `grid`. The strategy stays the same.
+ */
 export function VariantSelect({ text }: StoryProps) {
   const { app } = useShell();
   const { system, source, message } = useStory();

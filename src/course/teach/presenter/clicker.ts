@@ -12,16 +12,16 @@ type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 const page = document.documentElement;
 
 /**
- * This is set once the presenter has advanced with a key or a clicker, and stays set until the presentation ends. The
- * playground then hides its Next button.
+ * An attribute of `<html>` that is set once the presenter has advanced with a key or a remote, and
+ * stays set until the presentation ends. The playground then hides its Next button.
  */
 const HAS_CLICKER = 'data-has-clicker';
 
-const ON: ReadonlySet<string> = new Set(['PageDown', 'ArrowRight', 'ArrowDown']);
-const BACK: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
+const FORWARD_KEYS: ReadonlySet<string> = new Set(['PageDown', 'ArrowRight', 'ArrowDown']);
+const BACK_KEYS: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
 
-/** Text inputs, in which the presentation remote's keys are not intercepted. */
-const TYPES = 'input:not([type=radio], [type=checkbox], .dial *), textarea, .code-editor';
+/** A selector for text inputs, in which the presentation remote's keys are not intercepted. */
+const TEXT_INPUTS = 'input:not([type=radio], [type=checkbox], .dial *), textarea, .code-editor';
 /**
  * Controls that handle the arrow keys themselves once the user has focused them by keyboard. Anywhere else, the arrow
  * keys step through the presentation.
@@ -75,23 +75,25 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     Escape: leave,
   };
   const actionOf = (key: string): (() => void) | undefined => {
-    // A page may have steps of its own.
+    // An open page may have registered its own handlers for stepping, which take precedence.
     const { PageDown: next, PageUp: back } = screen.getState().keyHandlers;
-    if (ON.has(key)) return next ?? (() => scrollOpenDialog(shell, 1) || pressNext(shell));
-    if (BACK.has(key)) return back ?? (() => scrollOpenDialog(shell, -1) || pressBack(shell));
+    if (FORWARD_KEYS.has(key))
+      return next ?? (() => scrollOpenDialog(shell, 1) || pressNext(shell));
+    if (BACK_KEYS.has(key)) return back ?? (() => scrollOpenDialog(shell, -1) || pressBack(shell));
     return keyActions[key.length === 1 ? key.toLowerCase() : key];
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {
     const on = (kinds: string): boolean => target instanceof Element && !!target.closest(kinds);
     const { panel, singleKeys } = store.getState();
-    if (on(TYPES)) return true;
+    if (on(TEXT_INPUTS)) return true;
     if (key.startsWith('Arrow')) return on(HAS_ARROWS) && !on('[data-pointed]');
     if (key.startsWith('Page')) return false;
     if (key === 'Escape')
       return screen.getState().isDrawingCut || panel !== null || on('.term-dialog');
     return !singleKeys || on('dialog:not(.end-card), .page');
   };
-  // On a slow machine the presenter presses again, and that press must not answer a bet that nobody has seen.
+  // Ignore a key press made before a prediction question appeared. On a slow machine the presenter
+  // may press twice, and the second press would skip a question that nobody has seen.
   let askedAt = 0;
   const stopWatching = store.subscribe((now, before) => {
     if (isAsking(now) && !isAsking(before)) askedAt = new Event('asked').timeStamp;
@@ -99,7 +101,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   const isEarly = ({ key, timeStamp }: KeyboardEvent): boolean => {
     const state = store.getState();
     return (
-      ON.has(key) &&
+      FORWARD_KEYS.has(key) &&
       inLesson(state) &&
       state.guided?.prompt === 'answer' &&
       (state.isSeeking || timeStamp < askedAt)
@@ -113,7 +115,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     else if (!action || isTaken(event)) return;
     else if (!isEarly(event)) action();
     page.setAttribute(BY_CLICKER, '');
-    if (ON.has(event.key)) page.setAttribute(HAS_CLICKER, '');
+    if (FORWARD_KEYS.has(event.key)) page.setAttribute(HAS_CLICKER, '');
     event.preventDefault();
     event.stopPropagation();
   };

@@ -1,6 +1,7 @@
 /**
- * Next and Back in presenter view. They go to the player while a script plays. In free play they step through the
- * run's events, and then Next announces a suggestion, which a second press carries out.
+ * Implements Next and Back in presenter view. While a script plays, they are passed to the player.
+ * Otherwise they step through the run's events. After the last event, Next announces a suggested
+ * action, such as cutting a cable, and a second press performs it.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../app/run/fault-status.ts';
@@ -51,7 +52,7 @@ export function nextSuggestion(
   );
 }
 
-/** The median write latencies under CP and AP. Null unless both are known. */
+/** Returns the median write latencies under CP and AP, or null unless both are known. */
 export function priceOf(
   state: State,
   { previousLatency }: PresenterState,
@@ -73,7 +74,10 @@ export function priceOf(
     : { cpLatency: previousLatency.micros, apLatency: now, wasPartitioned: false };
 }
 
-/** The median write latency so far. Null if there were no writes, or if a link was cut during the run. */
+/**
+ * Returns the median write latency so far, or null if there were no writes or a cable was cut
+ * during the run.
+ */
 const uncutWriteLatency = (state: State): Micros | null =>
   wasCut(state) ? null : state.summary.meters.latency.write.p50;
 
@@ -104,7 +108,7 @@ export function pressNext(shell: PresenterShell): void {
     shell.screen.getState().captionOverride !== null;
   if (state.violationMoment !== null && !inLesson(state)) return actions.leaveViolationMoment();
   if (storyOf(shell).next()) return;
-  // A story has no caption in which to announce what follows.
+  // A system's demo has no caption area in which to announce the suggestion, so perform it at once.
   if (demoIdOf(state) !== null) return showNext(shell);
   if (state.guided && !isScriptOver(state)) return actions.proceed();
   // Perform the next suggestion only once its caption is on screen. The caption is lazy-loaded and may appear late.
@@ -129,6 +133,7 @@ export function pressBack(shell: PresenterShell): void {
   actions.requestTimeline({ kind: 'step', stride: 'narrated', direction: -1 });
 }
 
+/** Keeps the presenter's suggestions in sync with the run. Returns a function that unsubscribes. */
 export function watchRun({ app: { store, actions } }: PresenterShell): () => void {
   presenterStore.setState(INITIAL_STATE);
   return store.subscribe((now, before) => {

@@ -31,7 +31,7 @@ export function PresenterView() {
   return (
     <>
       {text && catalogues && <StepCaption text={text} catalogues={catalogues} />}
-      {text && <Price text={text} />}
+      {text && <LatencyBanner text={text} />}
       {text && (
         <>
           {/* Phones have no keyboard or presentation remote, so show a Back button. */}
@@ -83,8 +83,11 @@ function StepCaption(props: {
   return null;
 }
 
-/** Compares CP and AP latency on a healthy network. `aria-hidden`, because the caption says the same. */
-function Price({ text }: { readonly text: PresenterMessages }) {
+/**
+ * Shows a large comparison of CP and AP latency on a healthy network. It is hidden from screen
+ * readers, because the caption has the same text.
+ */
+function LatencyBanner({ text }: { readonly text: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(
     useShallow((state) => (shown.isSuggestionAnnounced ? null : priceOf(state, shown))),
@@ -98,7 +101,10 @@ function Price({ text }: { readonly text: PresenterMessages }) {
   );
 }
 
-/** A caption that suggests the next demo or compares the modes' latency. Null if neither applies. */
+/**
+ * Returns a caption that suggests the next action or compares the modes' latency, or null if
+ * neither applies.
+ */
 function useGuideCaption(text: PresenterMessages): string | null {
   const shell = useShell();
   const shown = useStore(presenterStore);

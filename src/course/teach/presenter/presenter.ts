@@ -7,7 +7,8 @@ export function enterPresenterView(shell: PresenterShell, entered?: () => void):
   const { actions, store } = shell.app;
   const { sound } = store.getState();
   actions.setSound(true);
-  // Set at once, or the opening would advance by itself while the code loads.
+  // Set this before the code has loaded. Otherwise the opening sequence would advance by itself in
+  // the meantime.
   store.setState({ isPresenterPaced: true });
   // Request full screen now, during the user gesture. Presenter view works even if it is refused.
   document.documentElement.requestFullscreen?.().catch(() => undefined);

@@ -1,6 +1,6 @@
 /**
- * Decides which suggestion comes next in presenter view. The order is: a payment and a partition in each mode, a
- * repair, the opening, then the systems.
+ * Decides which action presenter view suggests next. The order is: a payment and a partition in
+ * each mode, a repair, the app's opening sequence, and then the built-in systems.
  */
 import { anyBroken } from '../../../app/run/fault-status.ts';
 import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';
@@ -68,7 +68,8 @@ export function suggestionsFor(
   const broken: readonly Suggestion[] = anyBroken(summary) ? [{ kind: 'repair' }] : [];
   // Add a suggestion that switches between CP and AP, unless runs are being compared side by side.
   const mode = MODES.find(
-    (each) => (currentMode(state) === OPENING_SECOND_MODE) !== (each === OPENING_SECOND_MODE),
+    (candidate) =>
+      (currentMode(state) === OPENING_SECOND_MODE) !== (candidate === OPENING_SECOND_MODE),
   );
   const modeSteps: readonly Suggestion[] =
     comparedRuns.length > 0 || !mode ? [] : [{ kind: 'mode', mode }];

@@ -129,7 +129,12 @@ export function Tries({ textContext, rows, runs }: DrawingProps<'tries'>) {
       </ol>
       <div>
         {compared.map((comparedRun, index) => (
-          <Total key={index} textContext={textContext} run={comparedRun} name={runs[index] ?? null} />
+          <Total
+            key={index}
+            textContext={textContext}
+            run={comparedRun}
+            name={runs[index] ?? null}
+          />
         ))}
       </div>
     </div>

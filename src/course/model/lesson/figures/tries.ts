@@ -39,7 +39,9 @@ export interface TriesRun {
 export function triesOf(seen: ObservedRun): TriesRun | null {
   const [first] = paymentsIn(seen);
   if (!first) return null;
-  const own = seen.history.filter((operation) => operation.client === first.client && paidBy(operation));
+  const own = seen.history.filter(
+    (operation) => operation.client === first.client && paidBy(operation),
+  );
   const tries: PaymentTry[] = [];
   const latest = (id?: OperationId) => tries.findLast((attempt) => attempt.id === id);
   const leads = (slot: number): boolean => simulation.facts(slot)?.role === 'leader';
